@@ -1,4 +1,5 @@
 import { tmpdir } from "node:os";
+import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 
 /** The renderers import `.sh` files as text. */
@@ -8,23 +9,47 @@ const shellAsText = {
     id.endsWith(".sh") ? { code: `export default ${JSON.stringify(text)};`, map: null } : undefined,
 };
 
-const patience = { testTimeout: 120_000, hookTimeout: 120_000 };
+/** As in the bundles: the package's Node.js build reads an environment variable for every token, which is slow. */
+const alias = { yaml: fileURLToPath(new URL("node_modules/yaml/browser/index.js", import.meta.url)) };
 
-/** Tests that start whole sites. They run one at a time, because two labs would slow each other down. */
-const labs = [
-  "apply",
-  "browser",
-  "documentdb-lab",
-  "failover",
-  "jobs",
-  "lab",
-  "mongodb-lab",
-  "npm-package",
-  "restore",
-  "torture",
-].map((name) => `tests/end-to-end/${name}.test.ts`);
+/** Tests that run rendered scripts with bash and jq. */
+const scripts = "packages/holdfast/src/core/render/*/scripts/*.test.ts";
 
-// `unit` is fast, deterministic and needs nothing but Node (plus loopback sockets). The others start real processes and databases.
+const env = {
+  // Tests run git in temporary folders. Without this, git would use a repository that contains them.
+  GIT_CEILING_DIRECTORIES: tmpdir(),
+  // bash prints a warning if the user's locale isn't installed.
+  LC_ALL: "C",
+  // Node.js parses this file at every start, which can double the time of a short child process.
+  NODE_EXTRA_CA_CERTS: "",
+};
+
+/** Searches through thousands of interleavings, faults or hostile inputs. */
+const searches = [
+  "tests/simulation/failover/{fleets,mutants}.test.ts",
+  "tests/simulation/site-secrets/*.test.ts",
+  "packages/holdfast/src/**/{hostile-*,every-format,promises,quorum}.test.ts",
+];
+
+const inProcess = {
+  setupFiles: ["tests/property-seed.ts"],
+  // Long enough for a busy machine, so that only a hanging test times out.
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
+  // A busy machine takes longer than the usual second.
+  expect: { poll: { timeout: 15_000 } },
+  env,
+  alias,
+  // Most tests are pure. Loading all modules again for each file would take longer than the tests.
+  isolate: false,
+};
+
+const patience = { testTimeout: 300_000, hookTimeout: 300_000, expect: { poll: { timeout: 60_000 } } };
+
+/** Runs alone: it uses the example's short timeouts, and one of its faults overloads the machine. */
+const torture = "tests/end-to-end/torture.test.ts";
+
+// `unit` and `search` are deterministic and need nothing but Node (plus loopback sockets). The others start real processes and databases.
 export default defineConfig({
   test: {
     // By default one of two cores stays unused.
@@ -35,28 +60,21 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["{packages,apps,scripts}/**/*.test.ts", "tests/simulation/**/*.test.ts"],
-          exclude: ["**/node_modules/**", "**/dist/**"],
-          testTimeout: 20_000,
-          // A busy machine takes longer than the usual second.
-          expect: { poll: { timeout: 15_000 } },
-          env: {
-            // Tests run git in temporary folders. Without this, git would use a repository that contains them.
-            GIT_CEILING_DIRECTORIES: tmpdir(),
-            // bash prints a warning if the user's locale isn't installed.
-            LC_ALL: "C",
-            // Node.js parses this file at every start, which can double the time of a short child process.
-            NODE_EXTRA_CA_CERTS: "",
-          },
-          // Most tests are pure. Loading all modules again for each file would take longer than the tests.
-          isolate: false,
+          exclude: ["**/node_modules/**", "**/dist/**", scripts, ...searches],
+          ...inProcess,
         },
       },
+      { plugins: [shellAsText], test: { name: "search", include: searches, ...inProcess, ...patience } },
       {
         plugins: [shellAsText],
         test: {
           name: "end-to-end",
-          include: ["tests/end-to-end/**/*.test.ts"],
-          exclude: labs,
+          include: ["tests/end-to-end/**/*.test.ts", scripts],
+          exclude: [torture],
+          // More would overload two cores and save little time.
+          maxWorkers: 2,
+          env,
+          alias,
           sequence: { groupOrder: 1 },
           ...patience,
         },
@@ -64,10 +82,9 @@ export default defineConfig({
       {
         plugins: [shellAsText],
         test: {
-          name: "end-to-end-lab",
-          include: labs,
+          name: "end-to-end-torture",
+          include: [torture],
           sequence: { groupOrder: 2 },
-          fileParallelism: false,
           ...patience,
         },
       },

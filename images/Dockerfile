@@ -1,5 +1,5 @@
-# The images that holdfast's manifests name, a target each: README.md beside this file says how to build and push them.
-# The context is the repository's root. A test (container-images.test.ts) holds this file and the manifests together.
+# Builds the images that holdfast's manifests use, one target each. See README.md in this folder.
+# The context is the repository's root. container-images.test.ts checks that this file matches the manifests.
 
 # Node's long-term release on Debian, and the official image of PostgreSQL on Debian. `holdfast images` has the same defaults.
 # A tag can be moved, a digest can't: pin it, or name your own registry's copy with --build-arg NODE_IMAGE=docker.io/library/node:24.24.0-bookworm-slim@sha256:...
@@ -21,7 +21,7 @@ COPY apps/ratings-api/package.json apps/ratings-api/
 COPY apps/ratings-web/package.json apps/ratings-web/
 COPY apps/stand-in/package.json apps/stand-in/
 # If a proxy signs with a CA of its own: --secret id=ca,src=/path/to/ca.crt
-# npm may end with success although downloads failed: packages for one platform are optional, and behind some proxies it ends early. So look for one of them.
+# npm can exit with 0 although downloads failed, for example behind a proxy. So check that a platform-specific package was installed.
 RUN --mount=type=secret,id=ca if [ -s /run/secrets/ca ]; then export NODE_EXTRA_CA_CERTS=/run/secrets/ca; fi; \
     npm ci --ignore-scripts --no-audit --no-fund && ls -d node_modules/@esbuild/linux-*
 COPY . .
@@ -35,10 +35,10 @@ RUN HOLDFAST_LAB_DIR=/src/node_modules/.documentdb node packages/holdfast/bin/ho
 FROM ${NODE_IMAGE} AS runtime
 ENV NODE_ENV=production
 WORKDIR /app
-# The bundles are modules, and Node knows by this package.json.
+# This package.json makes Node.js load the bundles as ES modules.
 COPY packages/holdfast/package.json LICENSE ./
 COPY --from=build /src/packages/holdfast/dist/third-party-licenses.txt ./
-# "nobody", as in the manifests, and by number, for `runAsNonRoot` cannot judge a name. Files stay root's: no process changes its own program.
+# `runAsNonRoot` needs a numeric user. The files belong to root, so a process can't change its own program.
 USER 65534:65534
 
 FROM runtime AS holdfast-controller
@@ -73,7 +73,7 @@ ENTRYPOINT ["node", "/app/mongodb-gateway.js"]
 
 FROM runtime AS ratings-api
 COPY --from=build /src/packages/holdfast/dist/ratings-api.js ./
-# The driver of the database that is not used stays out of memory.
+# Each database driver is loaded only if it is used.
 COPY --from=build /src/packages/holdfast/dist/chunks/ratings-api-*.js ./chunks/
 EXPOSE 3000/tcp
 ENTRYPOINT ["node", "/app/ratings-api.js"]

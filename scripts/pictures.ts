@@ -1,4 +1,4 @@
-// npm run pictures: takes the README's pictures from a running lab: the live view out of a terminal (tmux) and the page out of
+// npm run pictures: takes the README's screenshots from a running lab: the live view in tmux, and the web page in
 // Chromium. Needs both on the PATH; run it on an idle machine.
 import { execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
@@ -22,7 +22,7 @@ async function untilScreen(condition: (screen: string) => boolean): Promise<void
     if (condition(tmux("capture-pane", "-p", "-t", session))) return;
     await sleep(200);
   }
-  throw new Error(`the screen never showed it:\n${tmux("capture-pane", "-p", "-t", session)}`);
+  throw new Error(`timed out waiting for the expected screen:\n${tmux("capture-pane", "-p", "-t", session)}`);
 }
 
 const browser = await chromium.launch({
@@ -57,7 +57,7 @@ try {
   }
 }
 
-/** A leaderboard that has something to show. */
+/** Fills the leaderboard with sample ratings. */
 async function rateEverything(): Promise<void> {
   const { payload } = (await (await fetch(`${url}/api/items`)).json()) as { payload: { _id: string }[] };
   for (let round = 0; round < 36; round += 1) {
@@ -76,7 +76,7 @@ async function picture(page: Page, screen: string, path: string): Promise<void> 
   await page.locator("pre").screenshot({ path });
 }
 
-/** The few escape sequences that the live view uses, as spans. */
+/** Converts the live view's escape sequences to HTML spans. */
 function toHtml(screen: string): string {
   const colors: Record<string, string> = {
     31: "#ff7b72",

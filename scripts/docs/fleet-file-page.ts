@@ -48,7 +48,7 @@ function table(map: Schema): string {
   return `| key | type | default | |\n| --- | --- | --- | --- |\n${rows.join("\n")}\n`;
 }
 
-/** Maps within maps are shown by dotted keys: `peering.ingress`. */
+/** Flattens nested maps to dotted keys, such as `peering.ingress`. */
 function keys(schema: Schema, prefix: string): { key: string; property: Schema; required: boolean }[] {
   return Object.entries(schema.properties ?? {}).flatMap(([name, property]) => {
     const key = prefix + name;

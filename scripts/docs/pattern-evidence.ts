@@ -1,9 +1,9 @@
-/** How a requirement of the pattern is shown. */
+/** How a requirement of the pattern is verified. */
 export type Way = "checked" | "rendered" | "lab" | "real clusters" | "documented";
 
 interface Source {
   readonly way: Exclude<Way, "checked">;
-  /** What the link says. */
+  /** Link text. */
   readonly label: string;
   readonly file: string;
   /** Title of the test, or heading of the page. The build fails if the file no longer has it. */
@@ -12,7 +12,7 @@ interface Source {
 
 const render = "packages/holdfast/src/core/render";
 
-/** Tests and pages that show requirements. Rules of `holdfast check` need no entry: the table below names them by their id. */
+/** Tests and pages that serve as evidence. Rules of `holdfast check` need no entry: the table below refers to them by ID. */
 export const sources = {
   // The lab: real processes and databases.
   "lab:serve": lab("one name for both sites", "lab.test.ts", "serves the page and the API under one name"),
@@ -46,7 +46,7 @@ export const sources = {
     "bring a store back whose data is lost at both sites",
   ),
   "lab:engine": lab(
-    "the real AKS Engine, with an simulated Hub",
+    "the real AKS Engine, with a simulated Hub",
     "aks-engine.test.ts",
     "build a cluster once the Hub has room for it",
   ),
@@ -176,8 +176,8 @@ export const sources = {
 } satisfies Record<string, Source>;
 
 /**
- * For each requirement at most three ids of rules or sources, the most convincing first. `open` says what has not been shown in a running system although the
- * requirement asks for one.
+ * Up to three rule or source IDs per requirement, strongest evidence first. `open` describes what still needs to be verified
+ * in a running system.
  */
 export const evidence: Readonly<Record<string, { readonly by: string; readonly open?: string }>> = {
   R1: { by: "render:engine lab:failover", open: "no application has run on a real Azure Stack Hub" },
@@ -200,19 +200,22 @@ export const evidence: Readonly<Record<string, { readonly by: string; readonly o
   R15: { by: "several-sites different-hubs lab:failover" },
   R16: { by: "separate-data-centres" },
   R17: { by: "external-services" },
-  R18: { by: "single-point-of-failure lab:failover clusters:failover" },
+  R18: {
+    by: "single-point-of-failure lab:failover clusters:failover",
+    open: "sites were lost in the lab and on Kubernetes clusters, but no real Hub was",
+  },
   R19: { by: "render:engine lab:engine", open: "AKS Engine ran against a simulated Hub, which starts no machines" },
   R20: { by: "aks-engine-release render:engine page:hub" },
   R21: { by: "render:network" },
   R22: { by: "control-plane-addresses render:engine" },
   R23: { by: "render:ingress" },
   R24: { by: "registry-images render:registry" },
-  R25: { by: "adfs-identity render:registry" },
+  R25: { by: "adfs-identity render:registry", open: "no cluster has pulled from Azure Container Registry" },
   R26: { by: "registry-images" },
   R27: { by: "repository-named" },
   R28: { by: "render:pipelines", open: "no CI service has run the rendered pipelines, and they don't build images" },
   R29: { by: "render:workspace", open: "no metrics or logs have been sent to Azure Monitor" },
-  R30: { by: "render:alerts" },
+  R30: { by: "render:alerts", open: "the rendered alerts have not fired in a running Prometheus" },
   R31: {
     by: "traffic-manager render:traffic-manager lab:steer",
     open: "users were steered by holdfast's own DNS, not yet by Traffic Manager",
@@ -226,7 +229,7 @@ export const evidence: Readonly<Record<string, { readonly by: string; readonly o
   R38: { by: "autoscaling pods-fit-nodes page:hub" },
   R39: { by: "node-limit" },
   R40: { by: "cluster-size" },
-  R41: { by: "render:engine-scripts lab:engine-scale" },
+  R41: { by: "render:engine-scripts lab:engine-scale", open: "AKS Engine scaled a simulated Hub only" },
   R42: { by: "subscription-quotas page:hub" },
   R43: { by: "vm-sizes render:engine" },
   R44: { by: "pods-fit-nodes" },
@@ -234,7 +237,10 @@ export const evidence: Readonly<Record<string, { readonly by: string; readonly o
   R46: { by: "node-limit" },
   R47: { by: "vm-sizes" },
   R48: { by: "render:helper render:engine-scripts" },
-  R49: { by: "subscription-quotas capacity-one-site-lost lab:engine" },
+  R49: {
+    by: "subscription-quotas capacity-one-site-lost lab:engine",
+    open: "AKS Engine ran against a simulated Hub only",
+  },
   R50: { by: "vm-sizes pods-fit-nodes" },
   R51: { by: "autoscaling render:objects", open: "no autoscaler has followed a load" },
   R52: { by: "pods-fit-nodes render:objects" },
@@ -296,7 +302,10 @@ export const evidence: Readonly<Record<string, { readonly by: string; readonly o
   R99: { by: "backup-elsewhere" },
   R100: { by: "page:hub" },
   R101: { by: "capacity-host-lost render:engine" },
-  R102: { by: "capacity-host-lost lab:standby-lost page:hub" },
+  R102: {
+    by: "capacity-host-lost lab:standby-lost page:hub",
+    open: "a whole site was lost in the lab, but no host of a real Hub",
+  },
   R103: { by: "several-sites clusters:failover" },
   R104: { by: "separate-data-centres" },
   R105: {
@@ -320,10 +329,10 @@ export const evidence: Readonly<Record<string, { readonly by: string; readonly o
   R120: { by: "secrets-kept render:vault" },
   R121: { by: "secrets-kept render:no-secret lab:logs" },
   R122: { by: "secrets-kept render:no-secret" },
-  R123: { by: "render:vault", open: "the scripts ran with an simulated vault only" },
+  R123: { by: "render:vault", open: "the scripts ran with a simulated vault only" },
   R124: { by: "page:hub render:runbook" },
-  R125: { by: "render:engine-scripts" },
-  R126: { by: "render:engine-image" },
+  R125: { by: "render:engine-scripts", open: "no real cluster was upgraded with the rendered scripts" },
+  R126: { by: "render:engine-image", open: "no real node got a new image" },
   R127: { by: "aks-engine-release page:hub" },
   R128: { by: "maintenance-windows render:engine" },
   R129: { by: "maintenance-apart render:kured", open: "kured has not restarted a node" },

@@ -19,7 +19,7 @@ interface Proof {
   readonly link: string;
 }
 
-/** Which requirements of the pattern are shown, how, and by what. Throws if a rule, a test or a page no longer exists. */
+/** Renders the evidence for each requirement of the pattern. Throws if a rule, test or page no longer exists. */
 export function patternPage(root: string): string {
   const proofs = new Map(requirements.map(({ id }) => [id, proofsOf(id, root)]));
   const open = requirements.flatMap(({ id }) => {
@@ -68,11 +68,11 @@ function proof(id: string, name: string, root: string): Proof {
   const source = Object.entries(sources).find(([key]) => key === name)?.[1];
   if (source !== undefined) {
     if (!readFileSync(join(root, source.file), "utf8").includes(source.title))
-      throw new Error(`${source.file} has no "${source.title}" any more, which pattern-evidence.ts names`);
+      throw new Error(`${source.file} no longer contains "${source.title}"; update pattern-evidence.ts`);
     return { way: source.way, link: `[${source.label}](${posix.relative("docs", source.file)})` };
   }
   const rule = designRules.find((each) => each.id === name);
-  if (!rule?.requirements.includes(id)) throw new Error(`no rule ${name} names ${id}, as pattern-evidence.ts says`);
+  if (!rule?.requirements.includes(id)) throw new Error(`no rule ${name} covers ${id}; update pattern-evidence.ts`);
   return { way: "checked", link: `[\`${name}\`](reference/rules.md#${name})` };
 }
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { renderSite } from "../../packages/holdfast/src/core/render/kubernetes/index.ts";
 import { parseFleet } from "../../packages/holdfast/src/core/spec/index.ts";
 
-/** As `kubectl auth can-i VERB RESOURCE/NAME --namespace NAMESPACE`. */
+/** Equivalent to `kubectl auth can-i VERB RESOURCE/NAME --namespace NAMESPACE`. */
 export interface Question {
   readonly verb: string;
   readonly resource: string;
@@ -17,7 +17,7 @@ interface Rule {
   readonly verbs: readonly string[];
 }
 
-/** The service accounts of the sample fleet's first site, by who uses them. */
+/** Maps the service accounts of the sample fleet's first site to their users. */
 const accounts = {
   "holdfast-system/holdfast-controller": "this site's controller",
   "holdfast-system/holdfast-voter": "controllers of the other sites",
@@ -54,7 +54,7 @@ export function canIBy(root: string): (account: string, question: Question) => b
   const file = join(root, "examples/ratings/holdfast.yaml");
   const parsed = parseFleet(readFileSync(file, "utf8"), file);
   const [site] = parsed.ok ? parsed.value.sites : [];
-  if (!parsed.ok || site === undefined) throw new Error(`${file} is no fleet file`);
+  if (!parsed.ok || site === undefined) throw new Error(`${file} is not a valid fleet file`);
   const manifests = renderSite(parsed.value, site.name);
   return (account, { verb, resource, name, namespace }) => {
     const roles = manifests.flatMap((binding) => {

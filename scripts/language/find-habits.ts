@@ -78,7 +78,7 @@ function passagesOfTypeScript(text: string): Passage[] {
   return [...blocks, ...commentsOfLines(code, /^(.*?)\/\/(.*)$/), ...strings];
 }
 
-/** Joins comments on consecutive lines: only the first of them begins a sentence for sure. */
+/** Joins comments on consecutive lines, because later lines may start mid-sentence. */
 function commentsOfLines(text: string, pattern: RegExp): Passage[] {
   const passages: { text: string; line: number }[] = [];
   let continues = false;

@@ -1,6 +1,6 @@
 const UNRELEASED = "## Unreleased\n";
 
-/** Gives what is under "Unreleased" a version and a date. Throws if there is nothing to release. */
+/** Moves the "Unreleased" entries under a version and date. Throws if there are none. */
 export function releaseChangelog(text: string, version: string, date: string): string {
   if (notesOf(text, "Unreleased") === "") throw new Error('CHANGELOG.md has nothing under "Unreleased"');
   return text.replace(UNRELEASED, () => `${UNRELEASED}\n## ${version} - ${date}\n`);

@@ -15,7 +15,7 @@ const changelog = readFileSync("CHANGELOG.md", "utf8");
 writeFileSync("CHANGELOG.md", releaseChangelog(changelog, version, new Date().toISOString().slice(0, 10)));
 if (version !== old) {
   run("npm", "version", version, "--workspace", "holdfast", "--no-git-tag-version");
-  // Expected outputs of tests name the images by version.
+  // Snapshots contain the version in image tags.
   run("npx", "vitest", "run", "--project", "unit", "--update");
   refuseOtherChanges();
 }

@@ -27,7 +27,7 @@ describe.skipIf(program === undefined)(
       name: "seattle.azurestack.contoso.com",
       folder,
       baseImage: "2026.139.1",
-      // The stand-in for az reads them there.
+      // The fake `az` reads the machines from the sandbox.
       changed: (machines) => {
         sandbox.machines = machines.map(({ name, id }) => `${name}\t${id}\tSucceeded`);
         afterChange?.();

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
 import type { CommandOutcome } from "../../packages/holdfast/benches/lab-session.ts";
 import { LoadClient } from "../../packages/holdfast/benches/load-client.ts";
+import { withLongTimeouts } from "./tolerant-lab.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const COMMAND = join(ROOT, "packages/holdfast/bin/holdfast.js");
@@ -29,7 +30,7 @@ const BROKEN = `console.error("cannot connect: postgresql://app:" + "hush-hush" 
 const images = `  images:\n    holdfast.example/broken: { command: [node, -e, '${BROKEN}'] }\n`;
 
 /** Deploys to empty clusters, then changes the fleet. Each test depends on the previous one. */
-describe("holdfast apply", { timeout: EXISTING === undefined ? 120_000 : 900_000 }, () => {
+describe("holdfast apply", { timeout: EXISTING === undefined ? 300_000 : 900_000 }, () => {
   let lab: LabSession;
   /** Number of the revision with the greeting "good morning". */
   let morning = 0;
@@ -42,7 +43,7 @@ describe("holdfast apply", { timeout: EXISTING === undefined ? 120_000 : 900_000
       expect(before).toContain(from);
       return before.replace(from, to);
     }, example);
-    writeFileSync(file, text.replace(/^lab:\n/m, `lab:\n${images}`));
+    writeFileSync(file, withLongTimeouts(text.replace(/^lab:\n/m, `lab:\n${images}`)));
   };
   const greeting = (text: string) =>
     [
@@ -128,17 +129,18 @@ describe("holdfast apply", { timeout: EXISTING === undefined ? 120_000 : 900_000
 
   it("brings up the application on empty clusters, however often it is interrupted on the way", async () => {
     expect(await lab.run("plan", file)).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("new objects") });
-    for (const signal of ["SIGKILL", "SIGINT"] as const) {
-      const point = 1 + Math.floor(Math.random() * 8);
+    for (const [signal, point] of [
+      ["SIGKILL", 3],
+      ["SIGINT", 7],
+    ] as const) {
       const { child, exited } = await applyUntil(point);
-      child.kill(signal);
+      expect(child.kill(signal)).toBe(true);
       await exited;
     }
     const done = await apply();
     expect(done, done.stderr).toMatchObject({ exitCode: 0 });
-    if (EXISTING === undefined)
-      await expect.poll(async () => (await fetch(lab.url)).status, { timeout: 10_000 }).toBe(200);
-    await expect.poll(async () => (await lab.run("status", file)).exitCode, { timeout: 30_000 }).toBe(0);
+    if (EXISTING === undefined) await expect.poll(async () => (await fetch(lab.url)).status).toBe(200);
+    await expect.poll(async () => (await lab.run("status", file)).exitCode).toBe(0);
     expect(await lab.run("plan", file)).toMatchObject({ exitCode: 0 });
   });
 
@@ -155,7 +157,7 @@ describe("holdfast apply", { timeout: EXISTING === undefined ? 120_000 : 900_000
     expect(await lab.run("plan", file)).toMatchObject({ exitCode: 0 });
   });
 
-  it.skipIf(EXISTING)("renews all secrets under load, without a failed request", { timeout: 300_000 }, async () => {
+  it.skipIf(EXISTING)("renews all secrets under load, without a failed request", async () => {
     const password = ["get", "secret", "ratings-db-app", "--output", "jsonpath={.data.password}"];
     const before = await kubectl("seattle", ...password);
     await lab.untilWhole();
@@ -167,6 +169,10 @@ describe("holdfast apply", { timeout: EXISTING === undefined ? 120_000 : 900_000
     expect(acknowledged).toBeGreaterThan(0);
     // Compared here, so that a failure doesn't print the password.
     expect((await kubectl("seattle", ...password)) === before).toBe(false);
+    // The backup pods load the new certificates, too.
+    await expect
+      .poll(() => lab.run("backup", "ratings-db", file, "--timeout", "30s"), { timeout: 90_000, interval: 2_000 })
+      .toMatchObject({ exitCode: 0 });
     expect(await lab.run("plan", file)).toMatchObject({ exitCode: 0 });
   });
 
@@ -243,7 +249,7 @@ describe("holdfast apply", { timeout: EXISTING === undefined ? 120_000 : 900_000
 
   it("refuses a second command while the first one runs, and names who runs it", async () => {
     writeFleet(greeting("good morning"));
-    const first = await applyUntil(1, "--soak", "6s");
+    const first = await applyUntil(1, "--soak", "15s");
     const second = await apply();
     expect(second).toMatchObject({
       exitCode: 2,
@@ -257,7 +263,7 @@ describe("holdfast apply", { timeout: EXISTING === undefined ? 120_000 : 900_000
     const image = EXISTING === undefined ? "holdfast.example/broken:0.2.0" : `${WEB_IMAGE}-missing`;
     writeFleet(greeting("good morning"), [WEB_IMAGE, image]);
     // Kubernetes retries for a while before an image counts as missing.
-    const failed = await apply("--timeout", EXISTING === undefined ? "8s" : "2m");
+    const failed = await apply("--timeout", EXISTING === undefined ? "30s" : "2m");
     expect(failed, failed.stderr).toMatchObject({ exitCode: 1 });
     expect(failed.stderr).toContain(EXISTING === undefined ? "cannot connect: postgresql://app:***@db" : image);
     expect(failed.stdout).toMatch(/did not become healthy; rolled back to revision \d+/);

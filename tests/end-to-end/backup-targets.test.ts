@@ -16,7 +16,7 @@ import {
 } from "../../packages/postgres-agent/src/backup/targets/target.conformance.ts";
 import { makeTlsFiles } from "../../packages/postgres-agent/src/testing/tls-files.ts";
 
-/** Servers of other projects: MinIO as S3 storage, and Microsoft's own emulator of Azure Blob Storage from npm. */
+/** These tests use MinIO for S3, and Microsoft's emulator from npm for Azure Blob Storage. */
 const hasProgram = (name: string): boolean => spawnSync("sh", ["-c", `command -v ${name}`]).status === 0;
 const inCi = process.env["HOLDFAST_CI"] !== undefined;
 
@@ -54,7 +54,7 @@ async function start(
 
 const remote = { container: "backups", prefix: "ratings/", timeoutMs: 30_000 };
 
-const S3_HOST = "127.83.51.3";
+const S3_HOST = "127.183.51.3";
 const S3_PORT = 9000;
 const s3Files = makeTlsFiles([S3_HOST]);
 const s3Location = {
@@ -70,7 +70,7 @@ async function openS3(): Promise<TargetUnderTest> {
   const args = (folder: string) => {
     writeFileSync(join(folder, "public.crt"), s3Files.certificate);
     writeFileSync(join(folder, "private.key"), s3Files.key);
-    // MinIO takes folders for buckets.
+    // MinIO treats folders as buckets.
     mkdirSync(join(folder, "data", remote.container), { recursive: true });
     return ["server", "--quiet", "--certs-dir", folder, "--address", `${S3_HOST}:${S3_PORT}`, join(folder, "data")];
   };
@@ -85,7 +85,7 @@ async function openS3(): Promise<TargetUnderTest> {
 async function openAzure(): Promise<TargetUnderTest> {
   const account = "hubstorage";
   const key = Buffer.from("a key of the storage account").toString("base64");
-  const host = "127.83.51.4";
+  const host = "127.183.51.4";
   const port = 10_000;
   const args = (folder: string) => [
     ...["--blobHost", host, "--blobPort", String(port)],

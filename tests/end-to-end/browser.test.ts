@@ -2,15 +2,16 @@ import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { chromium } from "playwright-core";
 import type { Browser, Locator, Page } from "playwright-core";
-import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
+import type { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
+import { createTolerantLab } from "./tolerant-lab.ts";
 
-/** Debian's Chromium; the test is skipped where there is none, never in CI. */
+/** Finds Debian's Chromium. Without it the test is skipped, except in CI. */
 function findChromium(): string | undefined {
   for (const name of ["chromium", "chromium-browser", "google-chrome"]) {
     try {
       return execFileSync("which", [name], { encoding: "utf8" }).trim();
     } catch {
-      // The next name.
+      // Try the next name.
     }
   }
   if (process.env["HOLDFAST_CI"]) throw new Error("CI has to install chromium");
@@ -28,10 +29,11 @@ describe.skipIf(executablePath === undefined)("a person with a browser", () => {
   const complaints: string[] = [];
 
   beforeAll(async () => {
-    lab = await LabSession.create({ port: 18_060 });
+    lab = await createTolerantLab(18_060);
     await lab.up();
     browser = await chromium.launch({ executablePath: executablePath ?? "", args: ["--no-sandbox"] });
     page = await browser.newPage();
+    page.setDefaultTimeout(60_000);
     page.on("request", (request) => {
       if (!request.url().startsWith(lab.url) && !request.url().startsWith("data:")) foreign.push(request.url());
     });
@@ -44,8 +46,7 @@ describe.skipIf(executablePath === undefined)("a person with a browser", () => {
   });
 
   const card = (fruit: string): Locator => page.locator(`.card[data-item="${fruit}"]`);
-  const servedBy = (site: string): Promise<void> =>
-    page.locator("#connection", { hasText: site }).waitFor({ timeout: 15_000 });
+  const servedBy = (site: string): Promise<void> => page.locator("#connection", { hasText: site }).waitFor();
 
   async function rate(fruit: string, stars: number): Promise<void> {
     // Use only the keyboard: focus the group, choose a rating, submit.
@@ -54,22 +55,29 @@ describe.skipIf(executablePath === undefined)("a person with a browser", () => {
     await page.keyboard.press("Enter");
   }
 
+  /** Retries as a user would if the rating is rejected. */
+  async function untilSaved(fruit: string): Promise<void> {
+    const outcome = async () => {
+      if ((await card(fruit).getAttribute("data-state")) === "failed") await card(fruit).locator("button").click();
+      return card(fruit).locator(".outcome").textContent();
+    };
+    await expect.poll(outcome, { interval: 500 }).toMatch(/^Saved/);
+  }
+
   it("rates a fruit and sees it in the leaderboard (R8, R14)", async () => {
     await servedBy("seattle");
     await rate("Banana", 5);
     await card("Banana")
       .locator(".outcome", { hasText: /^Saved/ })
       .waitFor();
-    await page.locator("#rows li", { hasText: "Banana" }).locator("text=/1 vote/").waitFor({ timeout: 15_000 });
+    await page.locator("#rows li", { hasText: "Banana" }).locator("text=/1 vote/").waitFor();
   });
 
   it("goes on after the standby's site is lost, and rates another (R18)", async () => {
     await lab.untilWhole();
     await lab.order("kill", "portland");
     await rate("Coconut", 4);
-    await card("Coconut")
-      .locator(".outcome", { hasText: /^Saved/ })
-      .waitFor({ timeout: 15_000 });
+    await untilSaved("Coconut");
     await lab.order("start", "portland");
     await lab.untilWhole();
   });
@@ -78,19 +86,8 @@ describe.skipIf(executablePath === undefined)("a person with a browser", () => {
     await lab.order("kill", "seattle");
     await servedBy("portland");
     await rate("Pineapple", 3);
-    const outcome = card("Pineapple").locator(".outcome");
-    // Retry as a user would if the rating was rejected during the failover.
-    await expect
-      .poll(
-        async () => {
-          if ((await card("Pineapple").getAttribute("data-state")) === "failed")
-            await card("Pineapple").locator("button").click();
-          return outcome.textContent();
-        },
-        { timeout: 20_000, interval: 500 },
-      )
-      .toMatch(/^Saved/);
-    await page.locator("#rows li", { hasText: "Pineapple" }).locator("text=/1 vote/").waitFor({ timeout: 15_000 });
+    await untilSaved("Pineapple");
+    await page.locator("#rows li", { hasText: "Pineapple" }).locator("text=/1 vote/").waitFor();
     await lab.order("start", "seattle");
     await lab.untilWhole();
   });
@@ -99,13 +96,13 @@ describe.skipIf(executablePath === undefined)("a person with a browser", () => {
     const { stores } = await lab.status();
     const primary = stores[0]?.primary ?? "";
     // The primary loses its lease without a majority, and no other site has the data to take over.
-    const others = ["seattle", "portland", "boise"].filter((site) => site !== primary);
+    const others = ["boise", "seattle", "portland"].filter((site) => site !== primary);
     for (const site of others) await lab.order("kill", site);
     await lab.until((status) => status.stores[0]?.sites.every(({ role }) => role !== "primary") === true);
     await rate("Oranges", 2);
     const outcome = card("Oranges").locator(".outcome");
     await expect
-      .poll(() => outcome.textContent(), { timeout: 15_000 })
+      .poll(() => outcome.textContent())
       .toMatch(/^(Not saved|We don't know|The confirmation took too long|No site responded)/);
     expect(await card("Oranges").getAttribute("data-state")).toBe("failed");
     for (const site of others) await lab.order("start", site);

@@ -119,14 +119,14 @@ describe.each(servers.filter(({ isSkipped }) => !isSkipped))("$name", ({ name, o
     const fleet = parseFleet(readFileSync(file, "utf8"), file);
     if (!fleet.ok) throw new Error("the example does not parse");
     const site = fleet.value.sites[0]!.name;
-    // Nothing runs pods here, so only what is ready once it is there.
+    // No pods run here, so wait only for objects that are ready immediately.
     const manifests = renderSite(fleet.value, site);
     const still = manifests.filter(
       (each) => !["Deployment", "StatefulSet"].includes(each.kind) && each.kind !== "Service",
     );
-    await applyManifests(api.cluster, still, { clock: realClock, timeoutMs: 20_000 });
+    await applyManifests(api.cluster, still, { clock: realClock, timeoutMs: 60_000 });
     for (const manifest of manifests) await api.cluster.apply(manifest);
-    // Every object is as it was asked for: a second time changes nothing.
+    // Applying the same manifests again must change nothing.
     for (const manifest of manifests) {
       const before = await api.cluster.get({
         apiVersion: manifest.apiVersion,

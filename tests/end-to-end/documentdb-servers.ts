@@ -11,11 +11,11 @@ import { AgentFleet, SECRETS, type AgentProcess } from "./postgres-agents.ts";
 
 const gatewayBundle = join(import.meta.dirname, "../../packages/holdfast/dist/mongodb-gateway.js");
 
-/** Where PostgreSQL's programs are with DocumentDB. CI installs them; elsewhere these tests are skipped without them. */
+/** Folder of the PostgreSQL binaries with DocumentDB. CI installs them; elsewhere these tests are skipped without them. */
 export const documentdbPrograms = findDocumentdb(process.env);
 export const skipWithoutDocumentdb = documentdbPrograms === undefined && process.env["HOLDFAST_CI"] === undefined;
 
-/** Two servers with DocumentDB, one the other's standby, and a gateway that finds the primary through a service, as in a cluster. */
+/** A primary and a standby with DocumentDB, and a gateway that reaches the primary through a simulated Service. */
 export class DocumentdbServers {
   readonly #fleet = new AgentFleet();
   readonly #service = new Service();
@@ -138,7 +138,7 @@ export class DocumentdbServers {
   }
 }
 
-/** Leads to one address or refuses, like a Service whose endpoints the controllers keep. Open connections stay where they are. */
+/** Simulates a Service: forwards new connections to one address, or refuses them. Existing connections are unaffected. */
 class Service {
   target: string | undefined;
   readonly #sockets = new Set<Socket>();

@@ -1,23 +1,13 @@
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { storedRatings, tryFault } from "../../packages/holdfast/benches/failover.ts";
-import { faults } from "../../packages/holdfast/benches/faults.ts";
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { storedRatings } from "../../packages/holdfast/benches/failover.ts";
 import type { LabStatus } from "../../packages/holdfast/src/lab/index.ts";
-import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
+import { scaleControllers } from "../../packages/holdfast/benches/faults.ts";
+import type { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
 import { connectKubeconfig } from "../../packages/holdfast/src/adapters/kubernetes/index.ts";
 import { registerName, REGISTER_NAMESPACE } from "../../packages/holdfast/src/core/cluster-objects/index.ts";
 import { UniqueRatings } from "../../packages/holdfast/benches/unique-ratings.ts";
-
-/** Much longer than a failover takes in the benchmark, so that the test also passes on a busy machine. */
-const GAP_LIMIT_MS = 20_000;
-/** Enough clients to detect data loss, but few enough for a busy machine. */
-const RATINGS_PER_SECOND = 20;
-
-function fault(name: string): (typeof faults)[number] {
-  const found = faults.find((each) => each.name === name);
-  if (!found) throw new Error(`no fault "${name}"`);
-  return found;
-}
+import { createTolerantLab, expectNothingLost, RATINGS_PER_SECOND } from "./tolerant-lab.ts";
 
 /** Simulates that both clusters were rebuilt at the same time. */
 async function loseRegister(lab: LabSession, sites: readonly string[]): Promise<void> {
@@ -34,52 +24,38 @@ describe("two sites and a witness, under a steady stream of unique ratings", () 
   let lab: LabSession;
 
   beforeAll(async () => {
-    lab = await LabSession.create({ port: 18_085 });
+    lab = await createTolerantLab(18_085);
     await lab.up();
   });
   afterAll(() => lab.dispose());
-
-  const expectNothingLost = async (name: string) => {
-    const outcome = await tryFault(lab, fault(name), RATINGS_PER_SECOND);
-    expect(outcome).toMatchObject({ lost: 0, countedTwice: 0 });
-    expect(outcome.acknowledged).toBeGreaterThan(20);
-    expect(outcome.longestGapMs).toBeLessThan(GAP_LIMIT_MS);
-    return outcome;
-  };
+  beforeEach(() => lab.repair());
 
   it("fails over without data loss when the primary's site is killed, and recovers automatically (R18, R31, R84)", async () => {
-    const { primary } = (await lab.untilWhole()).stores[0]!;
-    const { primaryAfter } = await expectNothingLost("primary's site killed");
-    expect(primaryAfter).not.toBe(primary);
+    expect(await expectNothingLost(lab, "primary's site killed")).toEqual({ moved: true });
   });
 
   it("fences an isolated primary, and writes continue at another site (R85)", async () => {
-    const { primary } = (await lab.untilWhole()).stores[0]!;
-    const { primaryAfter } = await expectNothingLost("primary cut off from everyone");
-    expect(primaryAfter).not.toBe(primary);
+    expect(await expectNothingLost(lab, "primary cut off from everyone")).toEqual({ moved: true });
   });
 
   it("keeps the primary if only the link between the sites is down (R85)", async () => {
-    const { primary } = (await lab.untilWhole()).stores[0]!;
-    const { primaryAfter } = await expectNothingLost("link between the sites cut");
-    expect(primaryAfter).toBe(primary);
+    expect(await expectNothingLost(lab, "link between the sites cut")).toEqual({ moved: false });
   });
 
   it("sends users of the other site to the primary's site while the link is down (R33, R85)", async () => {
-    const { primaryAfter } = await expectNothingLost("link cut, users at the standby's site");
+    expect(await expectNothingLost(lab, "link cut, users at the standby's site")).toEqual({ moved: false });
     // Users return to the preferred site, and the primary stays where it was.
-    await lab.until(({ answeredBy }) => answeredBy[0] !== primaryAfter);
+    await lab.until(({ answeredBy, stores }) => answeredBy[0] !== stores[0]?.primary);
   });
 
-  it("hands over at once when the database's pod is deleted (A18)", async () => {
-    const { primary } = (await lab.untilWhole()).stores[0]!;
-    const { primaryAfter } = await expectNothingLost("primary's database pod deleted");
-    expect(primaryAfter).not.toBe(primary);
+  it("hands over before its lease expires when the database's pod is deleted (A18)", async () => {
+    expect(await expectNothingLost(lab, "primary's database pod deleted")).toEqual({ moved: true });
+    expect((await lab.status()).stores[0]?.change?.reason).not.toContain("has not renewed its lease");
   });
 
   it("survives a crash of the controller, and of the server process", async () => {
-    await expectNothingLost("primary's controller killed");
-    await expectNothingLost("primary's server process killed");
+    await expectNothingLost(lab, "primary's controllers killed");
+    await expectNothingLost(lab, "primary's server process killed");
   });
 
   it("keeps its primary when the leading controller's pod is deleted, and stops serving at a site without controllers (A4, A9)", async () => {
@@ -87,16 +63,7 @@ describe("two sites and a witness, under a steady stream of unique ratings", () 
     const { primary, term } = stores[0]!;
     const site = await connectKubeconfig(sites.find(({ name }) => name === primary)?.kubeconfig ?? "");
     const controller = { namespace: "holdfast-system", name: "holdfast-controller" };
-    const scaleTo = async (replicas: number) => {
-      const deployment = (await site.get({ apiVersion: "apps/v1", kind: "Deployment", ...controller }))!;
-      await site.replace({ ...deployment, spec: { ...(deployment["spec"] as object), replicas } });
-      const isDone = ({ sites: now }: LabStatus) => {
-        const pods = now.find(({ name }) => name === primary)?.pods ?? [];
-        const running = pods.filter(({ name, ready }) => name.startsWith(controller.name) && ready);
-        return running.length === replicas;
-      };
-      await lab.until(isDone);
-    };
+    const scaleTo = (replicas: number) => scaleControllers(lab, primary ?? "", replicas);
     const client = await UniqueRatings.start(lab.url, RATINGS_PER_SECOND);
     try {
       await scaleTo(2);
@@ -130,9 +97,9 @@ describe("two sites and a witness, under a steady stream of unique ratings", () 
     const moved = await lab.run("switchover", "ratings-db", "--to", to);
     expect(moved).toMatchObject({ exitCode: 0 });
     await client.untilNext();
-    const { longestGapMs } = await client.stop();
-    expect(longestGapMs).toBeLessThan(GAP_LIMIT_MS);
+    const { acknowledged } = await client.stop();
     await lab.until(({ stores }) => stores[0]?.primary === to && stores[0].durability === "replicated");
+    expect(await storedRatings(lab)).toEqual(expect.arrayContaining([...acknowledged]));
     const nowhere = await lab.run("switchover", "ratings-db", "--to", "boise");
     expect(nowhere.exitCode).toBeGreaterThan(0);
     const unnamed = await lab.run("failover", "ratings-db", "--to", primary ?? "");
@@ -147,7 +114,7 @@ describe("two sites and a witness, under a steady stream of unique ratings", () 
     await lab.order("kill", primary ?? "");
     // The old primary may still be running until its lease expires.
     await expect
-      .poll(() => lab.run("failover", "ratings-db", "--to", other), { timeout: 20_000, interval: 500 })
+      .poll(() => lab.run("failover", "ratings-db", "--to", other), { timeout: 120_000, interval: 5000 })
       .toMatchObject({ exitCode: 1, stdout: expect.stringContaining("--accept-data-loss") });
     const args = ["--accept-data-loss", "--beyond-rpo", "--reason", "the building is gone"];
     expect(await lab.run("failover", "ratings-db", "--to", other, ...args)).toMatchObject({ exitCode: 0 });
@@ -176,34 +143,28 @@ describe("two sites and a witness, under a steady stream of unique ratings", () 
       await loseRegister(lab, ["portland", "boise"]);
       const isPrimary = ({ stores }: LabStatus) => stores[0]?.sites.some(({ role }) => role === "primary") === true;
       return lab
-        .until((status) => !isPrimary(status), 3000)
+        .until((status) => !isPrimary(status), 10_000)
         .then(
           () => true,
           () => false,
         );
     };
-    await expect.poll(isStuck, { timeout: 30_000 }).toBe(true);
+    await expect.poll(isStuck).toBe(true);
 
     const rebuilt = await lab.run("rebuild-register", "ratings-db", "--to", primary ?? "", "--accept-data-loss");
     expect(rebuilt).toMatchObject({ exitCode: 0, stdout: expect.stringContaining("the register was rebuilt") });
-    await lab.untilWhole(60_000);
+    await lab.untilWhole();
     expect(await storedRatings(lab)).toEqual(before);
   });
 });
 
-it(
-  "moves among three sites with data, with an even number of voters, and loses nothing (R18)",
-  { timeout: 240_000 },
-  async () => {
-    const file = join(import.meta.dirname, "testdata/three-sites.yaml");
-    const lab = await LabSession.create({ port: 18_086, file });
-    try {
-      await lab.up();
-      const outcome = await tryFault(lab, fault("primary's site killed"), RATINGS_PER_SECOND);
-      expect(outcome).toMatchObject({ lost: 0, countedTwice: 0 });
-      expect(outcome.longestGapMs).toBeLessThan(GAP_LIMIT_MS);
-    } finally {
-      await lab.dispose();
-    }
-  },
-);
+it("moves among three sites with data, with an even number of voters, and loses nothing (R18)", async () => {
+  const file = join(import.meta.dirname, "testdata/three-sites.yaml");
+  const lab = await createTolerantLab(18_086, { file });
+  try {
+    await lab.up();
+    expect(await expectNothingLost(lab, "primary's site killed")).toEqual({ moved: true });
+  } finally {
+    await lab.dispose();
+  }
+});

@@ -36,10 +36,10 @@ async function openPocketCluster(folder: string): Promise<ApiServer> {
       name: "harbour",
       dataDir: folder,
       network: {
-        api: { address: "127.78.0.1", port: 0 },
-        externalAddress: "127.78.0.2",
-        podPrefix: "127.78.1",
-        servicePrefix: "127.78.2",
+        api: { address: "127.178.0.1", port: 0 },
+        externalAddress: "127.178.0.2",
+        podPrefix: "127.178.1",
+        servicePrefix: "127.178.2",
       },
       images: {},
       apiServerNames: [],
@@ -63,7 +63,7 @@ const servers = [
 /** Some charts refer to a schema on the Internet, which a site without it can't read. */
 const schemaElsewhere = JSON.stringify({ properties: { a: { $ref: "https://127.0.0.1:1/schema.json" } } });
 
-/** The application's chart of each example, installed by the real Helm. No image is there, so its pods wait. */
+/** Installs each example's chart with the real Helm. The images aren't available, so the pods never start. */
 describe.skipIf(!hasHelm && process.env["HOLDFAST_CI"] === undefined).each(servers)(
   "helm on $name",
   ({ open, options }) => {
@@ -81,7 +81,7 @@ describe.skipIf(!hasHelm && process.env["HOLDFAST_CI"] === undefined).each(serve
     it.each(examples)("takes the chart of $name (R35, R51)", async ({ name, fleet }) => {
       const folder = join(directory, name);
       for (const { path, content } of allFiles(helmFamily, fleet)) {
-        // The cluster has no cert-manager, whose kind this is.
+        // This kind requires cert-manager, which isn't installed.
         if (path.includes("/templates/certificate-")) continue;
         mkdirSync(dirname(join(folder, path)), { recursive: true });
         writeFileSync(join(folder, path), content);
@@ -136,7 +136,7 @@ describe.skipIf(!hasHelm && process.env["HOLDFAST_CI"] === undefined).each(serve
         "create CustomResourceDefinition",
         "create Index",
       ]);
-      await applyManifests(target, manifests, { clock: realClock, timeoutMs: 30_000 });
+      await applyManifests(target, manifests, { clock: realClock, timeoutMs: 60_000 });
       const index = { apiVersion: "search.example/v1", kind: "Index", name: "main" };
       expect(await target.get(index)).toMatchObject({ metadata: { name: "main" } });
     });

@@ -12,7 +12,7 @@ import type { TestRegistry } from "./images/registry.ts";
 import { makeTlsFiles, tlsEnvironment } from "../../packages/postgres-agent/src/testing/tls-files.ts";
 import { callAgent, SECRETS } from "./postgres-agents.ts";
 
-/** Images that `holdfast images push` made, pulled by another client from a real registry, and started. Needs root, for the containers. */
+/** Pushes images with `holdfast images push` to a real registry, pulls them with another client, and runs them. Requires root. */
 
 const missing = ["docker-registry", "skopeo", "runc"].filter((name) => spawnSync(name, ["--version"]).error);
 if (missing.length > 0) console.warn(`The images aren't tested: install ${missing.join(", ")}.`);
@@ -21,9 +21,8 @@ const suite = missing.length > 0 && process.env["HOLDFAST_CI"] === undefined ? d
 const run = promisify(execFile);
 
 const names = ["holdfast-controller", "holdfast-postgres", "holdfast-mongodb-gateway", "ratings-api", "ratings-web"];
-const ADDRESS = "127.81.0.1";
+const ADDRESS = "127.181.0.1";
 const tls = makeTlsFiles([ADDRESS]);
-const PATIENCE = { timeout: 60_000 };
 
 interface Pushed {
   readonly images: readonly { readonly name: string; readonly digest: string }[];
@@ -82,8 +81,8 @@ suite("holdfast images", () => {
   it("starts the application as user 65534 on a read-only root", async () => {
     await start("ratings-web", { API: "http://127.0.0.1:9", SITE_NAME: "a", POD_IP: ADDRESS });
     await start("ratings-api", { DATABASE_URL: "postgres://127.0.0.1:9/x", SITE_NAME: "a", POD_IP: ADDRESS });
-    await expect.poll(() => statusOf("http://127.81.0.1:8080/"), PATIENCE).toBe(200);
-    await expect.poll(() => statusOf("http://127.81.0.1:3000/livez"), PATIENCE).toBe(200);
+    await expect.poll(() => statusOf("http://127.181.0.1:8080/")).toBe(200);
+    await expect.poll(() => statusOf("http://127.181.0.1:3000/livez")).toBe(200);
   });
 
   it("starts PostgreSQL, which makes its database and accepts writes", async () => {
@@ -102,8 +101,8 @@ suite("holdfast images", () => {
         ({ status }) => status,
         () => 0,
       );
-    await expect.poll(statusOfOrder, PATIENCE).toBe(202);
-    await expect.poll(writesAreAccepted, PATIENCE).toBe(true);
+    await expect.poll(statusOfOrder).toBe(202);
+    await expect.poll(writesAreAccepted).toBe(true);
   });
 
   it("starts the controller, which asks for what a pod would give it", async () => {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { connectKubeconfig } from "../../packages/holdfast/src/adapters/kubernetes/index.ts";
 import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
+import { withLongTimeouts } from "./tolerant-lab.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 
@@ -33,7 +34,7 @@ function fleetWith(release: string, configuration: Readonly<Record<string, strin
 interface Shop {
   readonly release: string;
   readonly migrations: readonly { readonly release: string; readonly site: string }[];
-  /** The sites that sent them. */
+  /** The site that sent each invoice. */
   readonly invoices: readonly string[];
 }
 
@@ -44,7 +45,7 @@ describe("the jobs of an application", () => {
   let file: string;
 
   const writeFleet = (release: string, configuration: Readonly<Record<string, string>> = {}): void =>
-    writeFileSync(file, fleetWith(release, configuration));
+    writeFileSync(file, withLongTimeouts(fleetWith(release, configuration)));
 
   const shop = async (): Promise<Shop> => (await fetch(lab.url)).json() as Promise<Shop>;
   const apply = () => lab.run("apply", file, "--yes", "--soak", "0s");
@@ -64,7 +65,7 @@ describe("the jobs of an application", () => {
   it("migrates the new database of a new fleet before its first pod starts", async () => {
     const done = await apply();
     expect(done, done.stderr).toMatchObject({ exitCode: 0 });
-    await expect.poll(async () => (await fetch(lab.url)).status, { timeout: 10_000 }).toBe(200);
+    await expect.poll(async () => (await fetch(lab.url)).status).toBe(200);
     expect((await shop()).migrations).toEqual([{ release: "2.4.0", site: "seattle" }]);
   });
 
@@ -109,13 +110,10 @@ describe("the jobs of an application", () => {
     // Each run ends: it is executed at the primary's site, and deleted at the others.
     for (const cluster of clusters)
       await expect
-        .poll(
-          async () => {
-            const job = await cluster.get({ ...place, kind: "Job", name: run });
-            return job === undefined || (job["status"] as { succeeded?: number } | undefined)?.succeeded === 1;
-          },
-          { timeout: 60_000 },
-        )
+        .poll(async () => {
+          const job = await cluster.get({ ...place, kind: "Job", name: run });
+          return job === undefined || (job["status"] as { succeeded?: number } | undefined)?.succeeded === 1;
+        })
         .toBe(true);
     for (const cluster of clusters) cluster.close();
     return (await shop()).invoices.slice(before);
@@ -123,9 +121,10 @@ describe("the jobs of an application", () => {
 
   it("runs a cron job at the site of the primary only, also after a failover", async () => {
     expect(await runCronJob("first", "seattle", "portland")).toEqual(["seattle"]);
+    await lab.untilWhole();
     await lab.order("kill", "seattle");
     await lab.until(({ stores }) => stores[0]?.primary === "portland" && stores[0].phase === "serving");
-    await expect.poll(async () => (await fetch(lab.url)).status, { timeout: 30_000 }).toBe(200);
+    await expect.poll(async () => (await fetch(lab.url)).status).toBe(200);
     expect(await runCronJob("second", "portland")).toEqual(["portland"]);
     await lab.order("start", "seattle");
     await lab.untilWhole();

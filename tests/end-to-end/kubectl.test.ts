@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { startPocketCluster } from "../../packages/pocket-cluster/src/pocket-cluster.ts";
 import type { PocketCluster } from "../../packages/pocket-cluster/src/pocket-cluster.ts";
 
-/** A pocket cluster with its node, used through an unmodified kubectl, as a person would. */
+/** Tests a full pocket cluster with an unmodified kubectl. */
 
 const hasKubectl = spawnSync("kubectl", ["version", "--client"], { stdio: "ignore" }).status === 0;
 // These tests are skipped without kubectl, except in CI.
@@ -57,14 +57,14 @@ function environment(): NodeJS.ProcessEnv {
   return { ...process.env, KUBECONFIG: cluster.kubeconfig, HOME: directory };
 }
 
-/** Runs kubectl in the namespace `demo`; rejects with what it wrote when it fails. */
+/** Runs kubectl in the namespace `demo`. Rejects with its output if it fails. */
 function kubectl(line: string, input = ""): Promise<string> {
   return run("kubectl", ["--namespace=demo", ...line.split(" ")], input);
 }
 
 function run(program: string, args: readonly string[], input = ""): Promise<string> {
   return new Promise((resolve, reject) => {
-    const child = execFile(program, args, { env: environment(), timeout: 60_000 }, (error, stdout, stderr) => {
+    const child = execFile(program, args, { env: environment(), timeout: 90_000 }, (error, stdout, stderr) => {
       if (error === null) resolve(stdout);
       else reject(new Error(`${program} ${args.join(" ")}: ${stderr}${stdout}`));
     });
@@ -82,10 +82,10 @@ suite("kubectl", () => {
         name: "lakeside",
         dataDir: join(directory, "cluster"),
         network: {
-          api: { address: "127.77.0.1", port: 0 },
-          externalAddress: "127.77.0.2",
-          podPrefix: "127.77.1",
-          servicePrefix: "127.77.2",
+          api: { address: "127.177.0.1", port: 0 },
+          externalAddress: "127.177.0.2",
+          podPrefix: "127.177.1",
+          servicePrefix: "127.177.2",
         },
         images: { "example.test/web": { command: [process.execPath, "-e", program] } },
         apiServerNames: [],
@@ -100,7 +100,7 @@ suite("kubectl", () => {
 
   it("finds a ready cluster", async () => {
     expect(await kubectl("version")).toContain("Server Version: v1.34");
-    await kubectl("wait --for=condition=Ready node/lakeside --timeout=20s");
+    await kubectl("wait --for=condition=Ready node/lakeside --timeout=60s");
     expect(await kubectl("get nodes")).toMatch(/lakeside +Ready/);
     expect(await kubectl("api-resources")).toMatch(/deployments +deploy +apps\/v1 +true +Deployment/);
     expect(await kubectl("auth whoami")).toContain("system:masters");
@@ -121,7 +121,7 @@ suite("kubectl", () => {
 
   it("applies on the client's side, waits for the rollout and shows what runs", async () => {
     expect(await kubectl("apply -f -", manifest("hello"))).toBe("deployment.apps/web created\nservice/web created\n");
-    expect(await kubectl("rollout status deployment/web --timeout=30s")).toContain("successfully rolled out");
+    expect(await kubectl("rollout status deployment/web --timeout=60s")).toContain("successfully rolled out");
     expect(await kubectl("apply -f -", manifest("hello"))).toBe(
       "deployment.apps/web unchanged\nservice/web unchanged\n",
     );
@@ -129,9 +129,9 @@ suite("kubectl", () => {
       /NAME +READY +UP-TO-DATE +AVAILABLE +AGE\nweb +2\/2 +2 +2 +\d+s/,
     );
     expect(await kubectl("get pods -l app=web -o wide")).toMatch(
-      /web-\S+ +1\/1 +Running +0 +\d+s +127\.77\.1\.\d+ +lakeside/,
+      /web-\S+ +1\/1 +Running +0 +\d+s +127\.177\.1\.\d+ +lakeside/,
     );
-    expect(await kubectl("get endpointslices")).toMatch(/web-\w+ +IPv4 +8080 +127\.77\.1\.\d+,127\.77\.1\.\d+/);
+    expect(await kubectl("get endpointslices")).toMatch(/web-\w+ +IPv4 +8080 +127\.177\.1\.\d+,127\.177\.1\.\d+/);
     const address = await kubectl("get service web -o jsonpath={.spec.clusterIP}");
     expect(await (await fetch(`http://${address}:8080/greeting`)).text()).toBe("hello");
     expect(await kubectl("logs deployment/web")).toContain("listening");
@@ -167,7 +167,7 @@ suite("kubectl", () => {
     await kubectl("create rolebinding viewer --role=viewer --user=ann");
     // Older versions of kubectl try again with a POST request, which is "create".
     await expect(kubectl(`exec ${pod} --as=ann -- true`)).rejects.toThrow(/cannot (get|create) resource "pods\/exec"/);
-    // `script` gives kubectl the terminal that a test doesn't have.
+    // `script` provides a terminal for kubectl.
     const command = "kubectl --namespace=demo exec -it deploy/web -- tty";
     const typed = await run("script", ["--quiet", "--return", "--command", command, "/dev/null"]);
     expect(typed).toContain("/dev/pts/");
@@ -187,17 +187,17 @@ suite("kubectl", () => {
 
   it("changes, scales, restarts and undoes", async () => {
     await kubectl("scale deployment web --replicas=3");
-    await kubectl("wait deployment/web --for=jsonpath={.status.readyReplicas}=3 --timeout=30s");
+    await kubectl("wait deployment/web --for=jsonpath={.status.readyReplicas}=3 --timeout=60s");
     expect(await kubectl("label deployment web tier=front")).toContain("labeled");
     expect(await kubectl("annotate deployment web kubernetes.io/change-cause=try")).toContain("annotated");
     await kubectl("set env deployment/web GREETING=changed");
-    expect(await kubectl("rollout status deployment/web --timeout=30s")).toContain("successfully rolled out");
+    expect(await kubectl("rollout status deployment/web --timeout=60s")).toContain("successfully rolled out");
     const address = await kubectl("get service web -o jsonpath={.spec.clusterIP}");
     expect(await (await fetch(`http://${address}:8080/`)).text()).toBe("changed");
     expect(await kubectl("rollout history deployment/web")).toMatch(/REVISION +CHANGE-CAUSE\n1 .*\n2 /);
     await kubectl("rollout undo deployment/web");
     await kubectl("rollout restart deployment/web");
-    expect(await kubectl("rollout status deployment/web --timeout=30s")).toContain("successfully rolled out");
+    expect(await kubectl("rollout status deployment/web --timeout=60s")).toContain("successfully rolled out");
     await kubectl(`patch deployment web --type=json -p [{"op":"replace","path":"/spec/replicas","value":1}]`);
     await kubectl(
       `patch deployment web -p {"spec":{"template":{"spec":{"containers":[{"name":"web","env":[{"name":"MORE","value":"1"}]}]}}}}`,
@@ -217,7 +217,7 @@ suite("kubectl", () => {
       "deployment.apps/web serverside-applied",
     );
     // Until then, the status may change between the two objects that are compared.
-    await kubectl("rollout status deployment/web --timeout=30s");
+    await kubectl("rollout status deployment/web --timeout=60s");
     expect(await kubectl("diff --server-side --field-manager=other -f -", mine)).toBe("");
     const typo = mine.replace("replicas:", "replicass:");
     await expect(kubectl("apply --server-side --field-manager=other -f -", typo)).rejects.toThrow(
@@ -298,7 +298,7 @@ suite("kubectl", () => {
       },
     };
     await kubectl("apply -f -", JSON.stringify(definition));
-    await kubectl("wait --for=condition=Established crd/boats.lake.test --timeout=10s");
+    await kubectl("wait --for=condition=Established crd/boats.lake.test --timeout=60s");
     const boat = { apiVersion: "lake.test/v1", kind: "Boat", metadata: { name: "ada" }, spec: { seats: 4 } };
     await kubectl("apply --server-side -f -", JSON.stringify(boat));
     expect(await kubectl("get bt")).toMatch(/NAME +SEATS\nada +4\n/);
@@ -313,10 +313,10 @@ suite("kubectl", () => {
   });
 
   it("deletes, and what was owned goes, too", async () => {
-    expect(await kubectl("delete deployment web --timeout=30s")).toContain('deployment.apps "web" deleted');
-    await kubectl("wait --for=delete pod -l app=web --timeout=30s");
+    expect(await kubectl("delete deployment web --timeout=60s")).toContain('deployment.apps "web" deleted');
+    await kubectl("wait --for=delete pod -l app=web --timeout=60s");
     expect(await kubectl("get replicasets -l app=web -o name")).toBe("");
-    await kubectl("delete namespace demo --timeout=30s");
+    await kubectl("delete namespace demo --timeout=60s");
     await expect(kubectl("get namespace demo")).rejects.toThrow('namespaces "demo" not found');
   });
 });

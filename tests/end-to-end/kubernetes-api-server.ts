@@ -132,7 +132,7 @@ async function end(program: ChildProcess): Promise<void> {
   await ended;
 }
 
-/** The server says in no other way when it is ready. */
+/** Polls, because the server doesn't signal when it is ready. */
 async function retry<T>(attempt: () => Promise<T>): Promise<T> {
   for (let tries = 1; ; tries += 1) {
     try {

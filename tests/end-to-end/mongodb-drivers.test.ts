@@ -49,7 +49,6 @@ describe.skipIf(skipWithoutDocumentdb)("drivers at the MongoDB gateway", () => {
     if (isSkipped) console.warn(`skipped: the test with ${name}: ${missing}`);
     it.skipIf(isSkipped)(
       `${name} logs in, uses documents, indexes and transactions, and repeats writes during a failover`,
-      { timeout: 120_000 },
       async () => {
         const [program = "", ...words] = command(servers.url(name.toLowerCase()), servers.authorities);
         const child = spawn(program, words, { stdio: ["pipe", "pipe", "inherit"] });
@@ -73,7 +72,7 @@ describe.skipIf(skipWithoutDocumentdb)("drivers at the MongoDB gateway", () => {
     const child = spawn(process.execPath, ["server.js"], { cwd: upstream, env, stdio: "ignore" });
     onTestFinished(() => void child.kill());
     const call = async (path: string, options: RequestInit = {}) => {
-      // It never answers a request for ratings while there are none.
+      // The upstream application hangs on a request for ratings if there are none.
       const response = await fetch(`http://127.0.0.1:${port}/api/${path}`, {
         signal: AbortSignal.timeout(3000),
         ...options,

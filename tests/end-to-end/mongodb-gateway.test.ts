@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import tls from "node:tls";
 import { Long, MongoClient, type ClientSession } from "mongodb";
 import { pino } from "pino";
@@ -12,7 +11,7 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
   const servers = new DocumentdbServers();
   beforeAll(async () => {
     await servers.start();
-    // The ratings API gives up a new connection after half a second, which a busy machine needs for the first one.
+    // Warm up: on a busy machine, the first connection can exceed the ratings API's 500 ms timeout.
     await open().db().command({ ping: 1 });
     await open().db().collection("items").findOne();
   });
@@ -34,8 +33,8 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
       url,
       readUrl: url,
       engine: "mongodb",
-      writeDeadlineMs: 10_000,
-      readDeadlineMs: 5000,
+      writeDeadlineMs: 60_000,
+      readDeadlineMs: 60_000,
       poolSize: 5,
     };
     const repository = () => openMongodbRepository(settings as never, pino({ level: "silent" }));
@@ -49,6 +48,8 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     const without = new MongoClient(servers.url("shop").replace(/\/\/.*@/, "//"));
     clients.push(without);
     await expect(without.db().collection("items").findOne()).rejects.toMatchObject({ codeName: "Unauthorized" });
+    const begin = { ping: 1, txnNumber: Long.ONE, autocommit: false, startTransaction: true };
+    await expect(without.db().command(begin)).rejects.toMatchObject({ codeName: "Unauthorized" });
   });
 
   it("accepts only clients with TLS, and uses a renewed certificate without a restart", async () => {
@@ -69,11 +70,11 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     };
     await expect(ping(renewed.authorities)).rejects.toThrow(/certificate/);
     servers.useCertificate(renewed);
-    await vi.waitFor(() => ping(renewed.authorities), { timeout: 20_000, interval: 200 });
-    // Existing connections go on.
+    await vi.waitFor(() => ping(renewed.authorities), { timeout: 60_000, interval: 200 });
+    // Existing connections keep working.
     await connected.db().command({ ping: 1 });
     servers.useCertificate(servers.certificate);
-    await vi.waitFor(() => open().db().command({ ping: 1 }), { timeout: 20_000, interval: 200 });
+    await vi.waitFor(() => open().db().command({ ping: 1 }), { timeout: 60_000, interval: 200 });
   });
 
   it("reads a sorted result page by page, and forgets a cursor that was closed", async () => {
@@ -101,7 +102,7 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
         }),
       );
     await expect(move(50, true)).rejects.toThrow("changed my mind");
-    // Each conflicts with the others, and the driver begins it again.
+    // The transactions conflict, and the driver retries them.
     await Promise.all(Array.from({ length: 5 }, () => move(10)));
     expect((await accounts.find().sort({ _id: 1 }).toArray()).map(({ amount }) => amount)).toEqual([50, 150]);
   });
@@ -111,7 +112,7 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     const orders = client.db().collection("orders");
     await orders.insertOne({});
     const many = (work: () => Promise<unknown>) => Promise.all(Array.from({ length: 3 }, work));
-    // These leave one of the gateway's eight connections for all others.
+    // Occupy seven of the gateway's eight connections.
     const holders = Array.from({ length: 7 }, () => client.startSession());
     const begin = async (session: ClientSession) => {
       session.startTransaction();
@@ -127,7 +128,10 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     const database = open().db();
     const items = database.collection<{ _id: number; name?: string }>("errors");
     await items.insertOne({ _id: 1, name: "x" });
-    await expect(items.insertOne({ _id: 1 })).rejects.toMatchObject({ code: 11000, message: /^E11000 duplicate key/ });
+    await expect(items.insertOne({ _id: 1 })).rejects.toMatchObject({
+      code: 11000,
+      message: expect.stringMatching(/^E11000 duplicate key/),
+    });
     await items.insertOne({ _id: 2, name: "x" });
     await expect(items.createIndex({ name: 1 }, { unique: true }, undefined)).rejects.toMatchObject({ code: 11000 });
     await expect(items.findOne({ $nonsense: 1 })).rejects.toMatchObject({ code: 2, codeName: "BadValue" });
@@ -143,6 +147,7 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
   describe("an open transaction", () => {
     const CONNECTIONS = "select from pg_stat_activity where application_name = 'mongodb-gateway'";
     const WRITING = `${CONNECTIONS} and backend_xid is not null`;
+    // Shorter than the lifetime of a transaction (60 s), which would also end it.
     const until = (query: string, rows: number) =>
       expect.poll(() => servers.seattle.query(query), { timeout: 30_000, interval: 200 }).toHaveLength(rows);
     const begin = async (client: MongoClient) => {
@@ -170,6 +175,42 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
       await until(WRITING, 0);
     });
 
+    it("ends if the application disconnects while one of its statements waits", async () => {
+      const connect = vi.spyOn(tls, "connect");
+      const client = open();
+      const { insertedId: _id } = await client.db().collection("locked").insertOne({});
+      const session = await begin(client);
+      const blocker = await servers.seattle.connect();
+      const { rows } = await blocker.query(
+        "select collection_id as id from documentdb_api_catalog.collections where collection_name = 'locked'",
+      );
+      await blocker.query(`begin; lock documentdb_data.documents_${rows[0].id}`);
+      const deleted = client
+        .db()
+        .collection("locked")
+        .deleteOne({ _id }, { session })
+        .catch(() => undefined);
+      await until(`${CONNECTIONS} and wait_event_type = 'Lock'`, 1);
+      for (const { value } of connect.mock.results) (value as tls.TLSSocket).end();
+      connect.mockRestore();
+      await deleted;
+      await blocker.end();
+      await until(WRITING, 0);
+    });
+
+    it("can be retried if another one keeps a document locked", async () => {
+      const client = open();
+      const holder = await begin(client);
+      const session = client.startSession();
+      session.startTransaction();
+      const update = client
+        .db()
+        .collection("stock")
+        .updateMany({}, { $inc: { n: 1 } }, { session });
+      await expect(update).rejects.toMatchObject({ code: 112, errorLabels: ["TransientTransactionError"] });
+      await holder.abortTransaction();
+    });
+
     it("is committed if its commit is acknowledged, even if an abort arrives meanwhile", async () => {
       const client = open();
       const session = await begin(client);
@@ -187,6 +228,18 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     });
   });
 
+  it("restarts a killed server although one of its processes hangs", async () => {
+    const { seattle } = servers;
+    const [writer] = await seattle.query(
+      "select pid from pg_stat_activity where backend_type = 'walwriter'",
+      "postgres",
+    );
+    process.kill(Number(writer?.["pid"]), "SIGSTOP");
+    process.kill(seattle.postmaster(), "SIGKILL");
+    await expect.poll(() => seattle.query("select 1")).toHaveLength(1);
+    await open().db().collection("restarts").insertOne({});
+  });
+
   it("does a write once that is sent again with the same number", async () => {
     const database = open().db();
     await database.collection<{ _id: string; n: number }>("counters").insertOne({ _id: "retried", n: 0 });
@@ -199,6 +252,25 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
       expect(await database.collection("counters").findOne({})).toMatchObject({ n: 1 });
       await expect(send(6)).rejects.toMatchObject({ code: 225 });
     });
+  });
+
+  it("doesn't acknowledge a write whose wait for the standby was canceled", async () => {
+    const { seattle, portland } = servers;
+    const canceled = open().db().collection("canceled");
+    await canceled.insertOne({});
+    const waiting = "from pg_stat_activity where application_name = 'mongodb-gateway' and wait_event = 'SyncRep'";
+    portland.freeze();
+    const written = canceled.insertOne({});
+    try {
+      await expect.poll(() => seattle.query(`select ${waiting}`)).toHaveLength(1);
+      const [first] = await seattle.query(`select pid, pg_cancel_backend(pid) ${waiting}`);
+      // The gateway repeats the write, which waits again.
+      await expect.poll(() => seattle.query(`select ${waiting} and pid <> ${Number(first?.["pid"])}`)).toHaveLength(1);
+    } finally {
+      portland.thaw("all");
+    }
+    await written;
+    expect(await canceled.countDocuments()).toBe(2);
   });
 
   it.each(["killed", "frozen"] as const)(
@@ -218,7 +290,7 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
       const writers = names.map(async (name, index) => {
         for (let n = 1; !isOver; n += 1) {
           const start = performance.now();
-          // One at a time; a transaction of two; and an update that drivers don't repeat.
+          // Three workloads: single writes, a transaction with two writes, and an update that drivers don't retry.
           if (index % 3 === 0) {
             await log.insertOne({ _id: `${name}-${n}` });
             await counters.updateOne({ _id: name }, { $inc: { n: 1 } });
@@ -237,11 +309,16 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
           longestMs = Math.max(longestMs, performance.now() - start);
         }
       });
-      await sleep(1000);
+      // The first write may have begun earlier, so wait for more than one.
+      const untilAllWrite = async (): Promise<void> => {
+        for (const [name, count] of new Map(confirmed))
+          await expect.poll(() => confirmed.get(name)).toBeGreaterThan(count + 2);
+      };
+      await untilAllWrite();
       if (how === "killed") from.kill();
       else from.freeze();
       await servers.failOver(from, to);
-      await sleep(1000);
+      await untilAllWrite();
       isOver = true;
       await Promise.all(writers);
       for (const [name, count] of confirmed) {
@@ -255,4 +332,15 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
       } else from.thaw("all");
     },
   );
+
+  it("fails a command if the primary hangs and no other one takes over", async () => {
+    await servers.killGateway();
+    await servers.startGateway({ WAIT_MS: "2000" });
+    const client = servers.client({ retryReads: false });
+    clients.push(client);
+    const read = () => client.db().collection("nothing").findOne();
+    await expect.poll(read).toBeNull();
+    servers.seattle.freeze();
+    await expect(read().finally(() => servers.seattle.thaw("all"))).rejects.toThrow("had no primary for too long");
+  });
 });

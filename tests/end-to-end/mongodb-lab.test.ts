@@ -18,10 +18,10 @@ describe.skipIf(!hasMongod && process.env["HOLDFAST_CI"] === undefined)(
     });
     afterAll(() => lab.dispose());
 
-    it("shows the state and the vote of its member in `holdfast status`", { timeout: 120_000 }, async () => {
+    it("shows the state and the vote of its member in `holdfast status`", async () => {
       const read = async () => JSON.parse((await lab.run("status", file, "--format", "json")).stdout) as FleetSummary;
       await expect
-        .poll(async () => (await read()).replicaSets, { timeout: 60_000, interval: 500 })
+        .poll(async () => (await read()).replicaSets, { interval: 500 })
         .toMatchObject([{ writable: true, members: [{ site: "seattle", state: "primary", votes: 1 }] }]);
     });
   },

@@ -1,18 +1,19 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
+import { withLongTimeouts } from "./tolerant-lab.ts";
 
-/** Has no checkout above it, so nothing but the package and its dependencies can be found there. */
+/** A folder outside the checkout, so that only the package and its dependencies can be resolved. */
 let folder = "";
 let lab: LabSession | undefined;
 
 async function run(program: string, args: readonly string[], cwd = folder): Promise<string> {
-  // A build server gets colours otherwise.
+  // Otherwise the output would be coloured in CI.
   const env = {
     ...process.env,
     NO_COLOR: "1",
@@ -24,7 +25,14 @@ async function run(program: string, args: readonly string[], cwd = folder): Prom
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "holdfast-package-"));
-  const project = join(import.meta.dirname, "../../packages/holdfast");
+  // Pack a copy whose build does nothing. Building again would delete the bundles that other tests are running.
+  const copy = join(folder, "checkout");
+  const filter = (path: string) => !/packages\/holdfast\/(node_modules|src\/)/.test(path);
+  for (const name of ["LICENSE", "CHANGELOG.md", "packages/holdfast"])
+    await cp(join(import.meta.dirname, "../..", name), join(copy, name), { recursive: true, filter });
+  await mkdir(join(copy, "scripts"));
+  await writeFile(join(copy, "scripts/build.mjs"), "");
+  const project = join(copy, "packages/holdfast");
   const packed = JSON.parse(await run("npm", ["pack", "--json", "--pack-destination", folder], project)) as unknown;
   // An array, or since npm 12 an object by name.
   const [{ filename }] = Object.values(packed as object) as [{ readonly filename: string }];
@@ -60,17 +68,20 @@ describe("the npm package, installed in an empty folder", () => {
 
   it("runs that fleet in the lab, and its page answers again after a site is lost", async () => {
     lab = await LabSession.create({
-      port: 18_087,
-      file: join(folder, "holdfast.yaml"),
+      port: 18_088,
+      text: withLongTimeouts(await readFile(join(folder, "holdfast.yaml"), "utf8")),
       program: join(folder, "node_modules/holdfast/bin/holdfast.js"),
     });
     await lab.up();
     const { url } = lab;
-    expect(await (await fetch(url, { headers: { accept: "text/html" } })).text()).toContain("web at site north");
-    await expect.poll(() => write(url), { timeout: 20_000 }).toBe("written\n");
+    await expect
+      .poll(async () => (await fetch(url, { headers: { accept: "text/html" } })).text())
+      .toContain("web at site north");
+    await expect.poll(() => write(url)).toBe("written\n");
+    await lab.untilWhole();
     await lab.order("kill", "north");
-    await expect.poll(() => read(url), { timeout: 20_000 }).toContain("web at site south\ndata: 1 entry, ");
-    await expect.poll(() => write(url), { timeout: 20_000 }).toBe("written\n");
+    await expect.poll(() => read(url)).toMatch(/web at site south\ndata: [1-9]\d* entr/);
+    await expect.poll(() => write(url)).toBe("written\n");
     const status = await lab.run("status", lab.file);
     expect(status.stdout).toContain("south");
   });

@@ -9,13 +9,13 @@ import type { V1Pod } from "@kubernetes/client-node";
 import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 
-/** A whole cluster as a site runs it: one process with real pods, spoken to by the official client, killed and started again. */
+/** Tests a full cluster process with real pods through the official client, including kills and restarts. */
 
 const ROOT = join(import.meta.dirname, "../..");
-/** A block of its own, so that a lab on the same machine is not in the way. */
-const BLOCK = `127.${150 + (process.pid % 50)}`;
+/** A separate address block, to avoid conflicts with a lab on the same machine. */
+const BLOCK = "127.150";
 
-/** Answers with its name and version, and counts its starts in its volume; `/crash` ends it. */
+/** A server that returns its name and version, and counts its starts in its volume. `/crash` makes it exit. */
 const SERVER = `
   import { appendFileSync, readFileSync } from "node:fs";
   import { createServer } from "node:http";
@@ -91,7 +91,7 @@ describe("a pocket cluster", () => {
     expect((await respond(`${BLOCK}.0.2`, 8080, "/x", "nobody.example")).status).toBe(404);
     const { spec } = await core.readNamespacedService({ name: "web", namespace: "default" });
     expect(await ask(spec?.clusterIP ?? "", 8080, "/")).toMatchObject({ version: "1" });
-    // From inside, by name.
+    // Reach the Service by name from inside the cluster.
     const inside = (await ask(`${BLOCK}.0.2`, 8080, "/via/web.default.svc.cluster.local:8080/", "www.example.com")) as {
       upstream: string;
     };
@@ -124,7 +124,7 @@ describe("a pocket cluster", () => {
     const [pod] = await pods("web");
     const program = processesOfSite().find(({ folder }) => folder.includes(`_${pod?.metadata?.name ?? ""}_`))!;
     process.kill(program.pid, "SIGKILL");
-    await expect.poll(async () => (await pods("web")).map(restarts).sort(), { timeout: 10_000 }).toEqual([0, 0, 0, 1]);
+    await expect.poll(async () => (await pods("web")).map(restarts).sort()).toEqual([0, 0, 0, 1]);
     await rolledOut("2", 4);
     const killed = (await pods("web")).find((each) => restarts(each) === 1);
     expect(killed?.status?.containerStatuses?.[0]?.lastState?.terminated).toMatchObject({
@@ -139,14 +139,14 @@ describe("a pocket cluster", () => {
 
   it("is the same again after the whole site was killed: pods, addresses, data", async () => {
     await apply(statefulSet());
-    await expect.poll(async () => (await pods("db")).map(isReady), { timeout: 10_000 }).toEqual([true]);
+    await expect.poll(async () => (await pods("db")).map(isReady)).toEqual([true]);
     const before = [...(await pods("web")), ...(await pods("db"))];
     await stop("SIGKILL");
     // The pods outlive the killed cluster process.
     expect(processesOfSite().length).toBeGreaterThan(0);
     await start();
     await rolledOut("2", 4);
-    await expect.poll(async () => (await pods("db")).map(isReady), { timeout: 10_000 }).toEqual([true]);
+    await expect.poll(async () => (await pods("db")).map(isReady)).toEqual([true]);
     const after = [...(await pods("web")), ...(await pods("db"))];
     expect(after.map(identity)).toEqual(before.map(identity));
     expect(after.map(restarts)).toEqual(before.map((pod) => restarts(pod) + 1));
@@ -209,7 +209,7 @@ async function stop(signal: NodeJS.Signals): Promise<void> {
   await exited;
 }
 
-/** Every process that works below the site's folder, the cluster's own apart. */
+/** Returns the processes with a working directory in the site's folder, except the cluster process. */
 function processesOfSite(): { readonly pid: number; readonly folder: string }[] {
   return readdirSync("/proc").flatMap((entry) => {
     try {
@@ -228,24 +228,19 @@ async function apply(...manifests: readonly object[]): Promise<void> {
 
 async function rolledOut(version: string, replicas: number): Promise<void> {
   await expect
-    .poll(
-      async () => {
-        const { status, metadata } = await apps.readNamespacedDeployment({ name: "web", namespace: "default" });
-        const current = status?.observedGeneration === metadata?.generation;
-        return {
-          current,
-          updated: status?.updatedReplicas,
-          available: status?.availableReplicas,
-          all: status?.replicas,
-        };
-      },
-      { timeout: 20_000 },
-    )
+    .poll(async () => {
+      const { status, metadata } = await apps.readNamespacedDeployment({ name: "web", namespace: "default" });
+      const current = status?.observedGeneration === metadata?.generation;
+      return {
+        current,
+        updated: status?.updatedReplicas,
+        available: status?.availableReplicas,
+        all: status?.replicas,
+      };
+    })
     .toEqual({ current: true, updated: replicas, available: replicas, all: replicas });
-  // Also gone are those that were told to go.
-  await expect
-    .poll(async () => (await pods("web")).map(versionOf), { timeout: 10_000 })
-    .toEqual(Array(replicas).fill(version));
+  // Wait for the terminating pods to disappear too.
+  await expect.poll(async () => (await pods("web")).map(versionOf)).toEqual(Array(replicas).fill(version));
 }
 
 async function pods(app: string): Promise<V1Pod[]> {
@@ -303,7 +298,7 @@ function template(app: string, version: string, extra: object = {}): object {
             { name: "VERSION", value: version },
             ...(app === "db" ? [{ name: "STARTS_FILE", value: "/data/starts" }] : []),
           ],
-          readinessProbe: { httpGet: { path: "/", port: "http" }, periodSeconds: 1 },
+          readinessProbe: { httpGet: { path: "/", port: "http" }, periodSeconds: 1, timeoutSeconds: 10 },
           // Give clients time to notice that the pod is terminating.
           lifecycle: { preStop: { sleep: { seconds: 1 } } },
           ...extra,

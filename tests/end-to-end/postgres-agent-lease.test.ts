@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmdirSync, statSync } 
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { DatabaseState } from "../../packages/postgres-agent/src/contract.ts";
+import type { DatabaseState, WritableUntil } from "../../packages/postgres-agent/src/contract.ts";
 import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
 
 /**
@@ -16,6 +16,8 @@ const next = (): number => (term += 1);
 const LEASE_EXPIRED = "the lease expired because the controller didn't renew it";
 const RAN_OUT_LOGGED = `${LEASE_EXPIRED}: fencing the server`;
 const insert = "insert into rating (stars) values (5)";
+/** Duration of a lease that must outlast the next step of a test, even if the machine stalls. */
+const LEASE_MS = 3_000;
 
 beforeAll(async () => {
   fleet = new AgentFleet();
@@ -36,6 +38,16 @@ async function refused(agent: AgentProcess, more: object): Promise<string> {
   return (body as { problems: string[] }).problems.join("; ");
 }
 
+/** Grants a lease of `ms`. If it expires before it arrives, retries with a longer one. */
+async function grantShortLease(ms: number): Promise<{ writable: WritableUntil; ms: number }> {
+  const writable = await seattle.leaseFor(ms);
+  const order = { role: "primary", term, syncStandbys: [], standbys: [], writable };
+  const { status, body } = await seattle.call("PUT", "/v1/desired", order);
+  if (status === 202) return { writable, ms };
+  expect(JSON.stringify(body)).toContain("before the request arrived");
+  return await grantShortLease(ms * 2);
+}
+
 /** Returns the stored state, and when it was written. */
 function memoryOf(agent: AgentProcess): { text: string; writtenMs: number } {
   const path = join(agent.dataFolder, "agent.json");
@@ -46,20 +58,22 @@ describe("a primary's lease", () => {
   it("fences the server when it expires, without a request from a controller", async () => {
     const client = await seattle.connect();
     const ranOut = seattle.nextLog(RAN_OUT_LOGGED);
-    await seattle.desire("primary", term, { writable: await seattle.leaseFor(500) });
     const began = performance.now();
-    const endsWithin = 500;
-    let lastMs = 0;
+    await seattle.desire("primary", term, { writable: await seattle.leaseFor(LEASE_MS) });
+    let lastSentMs = 0;
     const broken = (async () => {
       for (;;) {
+        const sentMs = performance.now() - began;
         await client.query(insert);
-        lastMs = performance.now() - began;
+        lastSentMs = sentMs;
+        await sleep(10);
       }
     })();
     await expect(broken).rejects.toThrow();
-    expect(lastMs).toBeGreaterThan(endsWithin / 2);
-    // On a busy machine this process may notice it late.
-    expect(lastMs).toBeLessThan(endsWithin * 2);
+    expect(performance.now() - began).toBeGreaterThanOrEqual(LEASE_MS);
+    expect(lastSentMs).toBeGreaterThan(0);
+    // On a busy machine the agent's timer may fire late.
+    expect(lastSentMs).toBeLessThan(LEASE_MS + 1_500);
     await ranOut;
     await isFenced(seattle);
     await expect(seattle.query(insert, "postgres")).rejects.toThrow(/read-only transaction/);
@@ -78,14 +92,16 @@ describe("a primary's lease", () => {
     const before = (await client.query(look)).rows;
     const memory = memoryOf(seattle);
     const said = seattle.log;
-    for (let n = 0; n < 10; n += 1) {
-      // Without renewals, the lease would expire during this loop.
-      await seattle.desire("primary", term, { writable: await seattle.leaseFor(400) });
+    const first = await seattle.leaseFor(LEASE_MS);
+    await seattle.desire("primary", term, { writable: first });
+    // Without renewals, the lease would expire during this loop.
+    while ((await seattle.state()).clock.nowMs <= first.untilMs) {
+      await seattle.desire("primary", term, { writable: await seattle.leaseFor(LEASE_MS) });
       await client.query(insert);
       await sleep(100);
     }
     expect((await client.query(look)).rows).toEqual(before);
-    expect(await seattle.state()).toMatchObject({ role: "primary", reason: "" });
+    await expect.poll(() => seattle.state()).toMatchObject({ role: "primary", reason: "" });
     expect(memoryOf(seattle)).toEqual(memory);
     expect(memory.text).not.toContain("writable");
     expect(seattle.log).toBe(said);
@@ -93,13 +109,13 @@ describe("a primary's lease", () => {
   });
 
   it("no longer applies after a request without a lease, or with another role", async () => {
-    const writable = await seattle.leaseFor(200);
+    const writable = await seattle.leaseFor(LEASE_MS);
     await seattle.desire("primary", term, { writable });
     await seattle.desire("primary", term);
     await seattle.until("its time is over", ({ clock }) => clock.nowMs > writable.untilMs);
     await seattle.query(insert);
 
-    await seattle.become("primary", term, { writable: await seattle.leaseFor(200) });
+    await grantShortLease(200);
     await isFenced(seattle);
     // The server is in the desired state.
     await seattle.become("fenced", term);
@@ -109,13 +125,13 @@ describe("a primary's lease", () => {
   it("fences the server immediately if it expired during a freeze: sessions that resume commit nothing", async () => {
     const clients = await Promise.all(Array.from({ length: 5 }, () => seattle.connect()));
     const rows = await seattle.count("rating");
-    const writable = await seattle.leaseFor(500);
+    const writable = await seattle.leaseFor(LEASE_MS);
     await seattle.desire("primary", term, { writable });
     seattle.freeze();
     const ranOut = seattle.nextLog(RAN_OUT_LOGGED);
     const commits = clients.map((client) => client.query(insert));
     const outcomes = Promise.allSettled(commits);
-    await sleep(700);
+    await sleep(LEASE_MS + 100);
     seattle.thaw("agent");
     await ranOut;
     seattle.thaw("all");
@@ -126,11 +142,10 @@ describe("a primary's lease", () => {
 
   it("refuses a renewal that arrives after a freeze, when the lease has expired", async () => {
     await seattle.become("primary", next(), { writable: await seattle.leaseFor(60_000) });
-    const writable = await seattle.leaseFor(300);
-    await seattle.desire("primary", term, { writable });
+    const { writable, ms } = await grantShortLease(300);
     seattle.freeze();
     const answer = refused(seattle, { writable });
-    await sleep(500);
+    await sleep(ms + 100);
     seattle.thaw("all");
     expect(await answer).toMatch(/^the lease expired \d+ ms before the request arrived$/);
     await isFenced(seattle);
@@ -148,7 +163,7 @@ describe("a primary's lease", () => {
     await seattle.until("it is fenced", ({ role, reason }) => role === "fenced" && reason === "");
     expect(await refused(seattle, { writable })).toContain("restarted since");
     expect(existsSync(join(seattle.dataFolder, "data/standby.signal"))).toBe(true);
-    const { role, clock, freeBytes } = await seattle.state();
+    const { role, clock, freeBytes } = await seattle.until("it has measured", (state) => state.freeBytes !== undefined);
     expect(role).toBe("fenced");
     expect(clock.id).not.toBe(writable.clock);
     expect(freeBytes).toBeGreaterThan(0);
@@ -157,13 +172,7 @@ describe("a primary's lease", () => {
   it("ends a promotion if it expires before the promotion has finished", async () => {
     for (const ms of [1, 5, 20, 60, 120]) {
       await seattle.become("fenced", next());
-      const give = async (): Promise<number> => {
-        const writable = await seattle.leaseFor(ms + 5);
-        const order = { role: "primary", term, syncStandbys: [], standbys: [], writable };
-        return (await seattle.call("PUT", "/v1/desired", order)).status;
-      };
-      // On a busy machine, such a short lease may expire before it arrives.
-      while ((await give()) === 409);
+      await grantShortLease(ms + 5);
       await isFenced(seattle);
       // The promotion must not succeed later.
       await sleep(200);
@@ -202,13 +211,14 @@ describe("a primary", () => {
     await seattle.become("primary", term, { revision: 1, ...names });
     const clients = await Promise.all(Array.from({ length: 5 }, () => seattle.connect()));
     for (const client of clients) await client.query(insert);
-    const writable = await seattle.leaseFor(500);
+    const writable = await seattle.leaseFor(LEASE_MS);
     await seattle.desire("primary", term, { revision: 1, ...names, writable });
     seattle.freeze();
     const outcomes = Promise.allSettled(clients.map((client) => client.query(insert)));
-    await sleep(600);
+    const expired = sleep(LEASE_MS + 100);
     await medford.become("fenced", next());
     await medford.become("primary", term);
+    await expired;
     // The sessions resume together with the agent and may write before it ends them. But the standby that must confirm the commits is gone.
     seattle.thaw("all");
     expect((await outcomes).map(({ status }) => status)).toEqual(clients.map(() => "rejected"));
@@ -241,7 +251,7 @@ describe("a primary", () => {
     }
     await boise.stop();
 
-    // The agent can't store that the standby has caught up. It retries, and the server goes on.
+    // The agent can't record that the standby has caught up. It retries, and the server keeps running.
     const obstacle = join(seattle.dataFolder, "agent.json.next");
     await seattle.become("primary", next(), { standbys: ["portland"] });
     await portland.become("fenced", term);

@@ -31,7 +31,7 @@ function add(site: string): Promise<AgentProcess> {
 const systemValues = (version: string) => ({
   "superuser-password": `super-${version}`,
   "replication-password": `replication-${version}`,
-  // The helper that talks to the agents uses one token all the time.
+  // The test helper always uses the same token.
   "agent-token": "agent-token-4",
 });
 
@@ -41,7 +41,7 @@ function others(values: Values): Values {
   return Object.fromEntries(Object.entries(values).map(([key, value]) => [`other-${key}`, value]));
 }
 
-/** As a mounted Secret, each folder is replaced as a whole. */
+/** Replaces each folder as a whole, like a mounted Secret. */
 function mount(rotation: string, application: Values, system: Values): void {
   for (const site of sites) {
     for (const [name, values] of Object.entries({ application, system })) {
@@ -83,7 +83,7 @@ it("renews every password while both logins of the application work, on the prim
     { username: "ratings_2", password: "app-2", "role-reports-password": "role-2" },
   ];
   await asUser(seattle, "ratings", "app-1", "create table rating (id int)");
-  // A further role has only the privileges that the owner grants (A17).
+  // An additional role has only the privileges that the owner grants (A17).
   const report = (user: string, password: string) => asUser(seattle, user, password, "table rating");
   await expect(report("ratings_reports", "role-1")).rejects.toThrow("permission denied");
   await asUser(seattle, "ratings", "app-1", "grant select on rating to ratings_reports");
@@ -94,7 +94,7 @@ it("renews every password while both logins of the application work, on the prim
     expect(await asUser(agent, "ratings", "app-1", "select current_user as value")).toBe("ratings");
     expect(await asUser(agent, "ratings_2", "app-2", "select current_user as value")).toBe("ratings");
   }
-  // What either login makes belongs to the owner, so the other can change it.
+  // Objects created by either login belong to the owner, so both can change them.
   await asUser(seattle, "ratings_2", "app-2", "create table comment (id int)");
   await asUser(seattle, "ratings", "app-1", "alter table comment add text text");
 
@@ -111,7 +111,7 @@ it("renews every password while both logins of the application work, on the prim
   expect(await asUser(seattle, "ratings_2", "app-2", "select 1 as value")).toBe(1);
   await expect(asUser(seattle, "ratings", "app-1", "select 1 as value")).rejects.toMatchObject({ code: "28P01" });
 
-  // The standby comes back with the new password, and what was written with the new login reaches it.
+  // The standby restarts with the new password, and receives the new login's writes.
   await portland.stop();
   await asUser(seattle, "ratings_2", "app-2", "insert into rating values (7)");
   await portland.start();

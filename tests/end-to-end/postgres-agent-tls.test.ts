@@ -64,7 +64,7 @@ it("serves a renewed certificate in cert-manager's format without a restart: RSA
 });
 
 it("follows a primary that has no TLS yet only where the fleet file allows it", async () => {
-  // As a primary of an earlier version is.
+  // Simulate a primary from an earlier version, without TLS.
   const file = join(seattle.dataFolder, "data/postgresql.conf");
   writeFileSync(file, readFileSync(file, "utf8").replace("ssl = 'on'", "ssl = 'off'"));
   const access = join(seattle.dataFolder, "data/pg_hba.conf");

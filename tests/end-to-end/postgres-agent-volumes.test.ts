@@ -63,7 +63,7 @@ describe("a primary's disk", () => {
     await writeWal(200);
     process.kill(pid, "SIGCONT");
     await tacoma.until("it streams", ({ streaming }) => streaming === true);
-    // A mistake in the fleet file costs the parameters, not the database.
+    // Invalid parameters in the fleet file are ignored, and the database still starts.
     expect((await tacoma.state()).reason).toContain(
       "the parameters from the fleet file are not in effect: invalid value",
     );
@@ -76,7 +76,8 @@ describe("a primary's disk", () => {
     let leastBytes = Infinity;
     for (let n = 0; n < 8; n += 1) {
       await writeWal(48);
-      leastBytes = Math.min(leastBytes, (await seattle.state()).freeBytes ?? 0);
+      const { freeBytes = 0 } = await seattle.until("it has measured", (state) => state.freeBytes !== undefined);
+      leastBytes = Math.min(leastBytes, freeBytes);
     }
     expect(leastBytes).toBeGreaterThan(48 * MB);
     expect((await slots()).filter((slot) => slot["wal_status"] !== "lost")).toEqual([]);

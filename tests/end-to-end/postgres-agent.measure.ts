@@ -1,6 +1,6 @@
 /**
- * How long the agent's changes take and what it costs: `npx tsx tests/end-to-end/postgres-agent.measure.ts [RUNS]`, after
- * `npm run build`. One line a figure: median and worst of the runs, in milliseconds unless said otherwise.
+ * Measures the agent's role changes and resource usage. Run `npx tsx tests/end-to-end/postgres-agent.measure.ts [RUNS]` after
+ * `npm run build`. Prints the median and the worst value of each metric, in milliseconds unless noted.
  */
 import { readFileSync } from "node:fs";
 import { loadavg } from "node:os";
@@ -21,7 +21,7 @@ function record(what: string, value: number): void {
   samples.set(what, [...(samples.get(what) ?? []), value]);
 }
 
-/** Memory that the processes have to themselves plus their share of what is shared, in MB. */
+/** Returns the proportional set size (PSS) of the processes, in MB. */
 function proportionalMb(agent: AgentProcess): number {
   const kilobytes = agent.processes().map((pid) => {
     const rollup = readFileSync(`/proc/${pid}/smaps_rollup`, "utf8");
@@ -30,7 +30,7 @@ function proportionalMb(agent: AgentProcess): number {
   return kilobytes.reduce((a, b) => a + b, 0) / 1024;
 }
 
-/** Seconds of processor time that they have used. */
+/** Returns the CPU time of the processes, in seconds. */
 function processorSeconds(agent: AgentProcess): number {
   const ticks = agent.processes().map((pid) => {
     const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]?.split(" ") ?? [];
@@ -103,7 +103,7 @@ async function once(run: number): Promise<void> {
   }
 }
 
-/** A controller asks four times a second; nothing else happens. */
+/** Simulates an idle store, which a controller polls four times a second. */
 async function idle(...agents: readonly AgentProcess[]): Promise<void> {
   const before = agents.map(processorSeconds);
   const seconds = 10;

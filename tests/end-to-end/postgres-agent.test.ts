@@ -104,7 +104,7 @@ describe("postgres-agent", () => {
     expect((await seattle.call("PUT", "/v1/desired", { ...order, term: term - 1 })).status).toBe(409);
     const promoteTooEarly = { role: "primary", term, syncStandbys: [], standbys: [] };
     expect((await portland.call("PUT", "/v1/desired", promoteTooEarly)).status).toBe(409);
-    expect((await seattle.call("GET", "/readyz", undefined, "")).status).toBe(200);
+    await expect.poll(() => seattle.call("GET", "/readyz", undefined, "")).toMatchObject({ status: 200 });
     expect((await seattle.call("GET", "/livez", undefined, "")).status).toBe(200);
   });
 
@@ -121,7 +121,7 @@ describe("postgres-agent", () => {
       replicas.some(({ syncState }) => syncState === "sync"),
     );
     expect(await seattle.count("rating")).toBeGreaterThanOrEqual(before + acknowledged);
-    expect(await portland.count("rating")).toBeGreaterThanOrEqual(before + acknowledged);
+    await expect.poll(() => portland.count("rating")).toBeGreaterThanOrEqual(before + acknowledged);
     expect((await seattle.state()).timeline).toBe(1);
   });
 
@@ -136,7 +136,7 @@ describe("postgres-agent", () => {
   it("leaves no server running when the agent is killed, and a primary starts fenced until the next request", async () => {
     const before = await seattle.count("rating");
     seattle.killAgent();
-    await seattle.untilNoProcesses(5_000);
+    await seattle.untilNoProcesses();
     await seattle.start();
     await seattle.until("it is fenced", ({ role, reason }) => role === "fenced" && reason === "");
     await isFenced(seattle);
@@ -149,7 +149,7 @@ describe("postgres-agent", () => {
 
   it("a standby replicates again automatically after its agent was killed", async () => {
     portland.killAgent();
-    await portland.untilNoProcesses(5_000);
+    await portland.untilNoProcesses();
     await portland.start();
     await portland.until("it streams", ({ role, streaming }) => role === "standby" && streaming === true);
     expect(clones(portland)).toBe(1);
@@ -196,7 +196,7 @@ describe("postgres-agent", () => {
     expect(seattle.log).toContain("this server has writes that the upstream does not have");
     await portland.become("primary", now, { standbys: ["seattle"], syncStandbys: ["seattle"] });
     await portland.query("insert into rating (stars) values (5)");
-    expect(await seattle.count("rating")).toBe(await portland.count("rating"));
+    await expect.poll(() => seattle.count("rating")).toBe(await portland.count("rating"));
     // No other server has the writes that it acknowledged without a standby (A6).
     const kept = readdirSync(seattle.dataFolder).find((name) => name.startsWith("set-aside-")) ?? "";
     expect(readdirSync(join(seattle.dataFolder, kept))).toContain("PG_VERSION");
@@ -230,7 +230,7 @@ describe("postgres-agent", () => {
     const during = await boise.until("it is half-way", ({ clone }) => (clone?.receivedBytes ?? 0) > 20_000_000);
     expect(during.clone?.totalBytes).toBeGreaterThan(100_000_000);
     boise.killAgent();
-    await boise.untilNoProcesses(5_000);
+    await boise.untilNoProcesses();
     await boise.start();
     await boise.until("it streams", ({ streaming }) => streaming === true);
     expect(await boise.count("filler")).toBe(100_000);
@@ -256,9 +256,7 @@ describe("postgres-agent", () => {
 
   it("fences a primary that doesn't respond", async () => {
     const writer = await portland.connect();
-    for (const pid of portland.processes()) {
-      if (readFileSync(`/proc/${pid}/cmdline`, "utf8").startsWith("postgres: ")) process.kill(pid, "SIGSTOP");
-    }
+    signalMatching(portland.processes(), "postgres: ", "SIGSTOP");
     process.kill(portland.postmaster(), "SIGSTOP");
     await portland.until("it says so, and what it last was", ({ role, reason }) => {
       return role === "primary" && reason === "the server doesn't respond";
@@ -275,7 +273,7 @@ describe("postgres-agent", () => {
       await portland.desire("primary", next());
       await sleep(ms);
       await portland.become("fenced", next());
-      // The promotion that was begun must not come through later.
+      // The interrupted promotion must not complete later.
       await sleep(200);
       await isFenced(portland);
     }
@@ -285,9 +283,7 @@ describe("postgres-agent", () => {
     await portland.become("primary", term, { standbys: ["seattle"] });
     const orphan = portland.postmaster();
     // Kill the watcher first, which would otherwise stop the server. This may happen when a process group is killed.
-    for (const pid of portland.processes()) {
-      if (readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("postgres-watcher")) process.kill(pid, "SIGKILL");
-    }
+    signalMatching(portland.processes(), "postgres-watcher", "SIGKILL");
     portland.killAgent();
     expect(() => process.kill(orphan, 0)).not.toThrow();
     await portland.start();
@@ -326,3 +322,15 @@ describe("postgres-agent", () => {
     expect(seattle.processes()).toEqual([]);
   });
 });
+
+function signalMatching(pids: readonly number[], command: string, signal: NodeJS.Signals): void {
+  const signalled = pids.filter((pid) => {
+    try {
+      return readFileSync(`/proc/${pid}/cmdline`, "utf8").includes(command) && process.kill(pid, signal);
+    } catch {
+      // The process has exited.
+      return false;
+    }
+  });
+  expect(signalled).not.toEqual([]);
+}

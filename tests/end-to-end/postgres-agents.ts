@@ -19,7 +19,7 @@ export const SECRETS = {
   AGENT_TOKEN: "agent-token-4",
 };
 
-/** What ships, unless POSTGRES_AGENT names another bundle. */
+/** The shipped bundle, unless POSTGRES_AGENT overrides it. */
 const bundle =
   process.env["POSTGRES_AGENT"] ?? join(import.meta.dirname, "../../packages/holdfast/dist/postgres-agent.js");
 
@@ -27,15 +27,16 @@ const bundle =
 export class AgentFleet {
   readonly folder = mkdtempSync(join(tmpdir(), "postgres-agents-"));
   readonly #agents: AgentProcess[] = [];
-  readonly #network = `127.70.${10 + (process.pid % 200)}`;
-  /** An address that no agent has, and the certificate covers. */
+  /** Test files that run at the same time have different pool IDs. Labs use 127.20 to 127.99. */
+  readonly #network = `127.170.${process.env["VITEST_POOL_ID"] ?? "0"}`;
+  /** An unused address that the certificate covers. */
   readonly serviceAddress = `${this.#network}.6`;
-  /** For every agent, because each is called by its address here. */
+  /** One certificate for all agents, which the tests reach by address. */
   readonly tls = makeTlsFiles([1, 2, 3, 4, 5, 6].map((number) => `${this.#network}.${number}`));
 
   constructor() {
     if (!existsSync(bundle)) throw new Error(`${bundle} is missing: run "npm run build" first`);
-    // A pod's folder can be reached by the user that a root agent runs PostgreSQL as.
+    // If the agent runs as root, PostgreSQL's unprivileged user needs access to this folder.
     chmodSync(this.folder, 0o755);
   }
 
@@ -51,13 +52,13 @@ export class AgentFleet {
     return this.#agents.map((agent) => agent.log).join("");
   }
 
-  /** Command lines of every process that stands in one of the data folders. */
+  /** Returns the command lines of all processes whose working directory is in a data folder. */
   commandLines(): readonly string[] {
     return processesIn(this.folder).flatMap((pid) => {
       try {
         return readFileSync(`/proc/${pid}/cmdline`, "utf8");
       } catch {
-        // It has ended.
+        // The process has exited.
         return [];
       }
     });
@@ -83,7 +84,8 @@ export class AgentProcess {
   constructor(name: string, address: string, folder: string, tls: TlsFiles, environment: Record<string, string>) {
     this.#environment = { ...tlsEnvironment(tls), ...environment };
     this.tls = tls;
-    this.#connections = new Agent({ keepAlive: true, ca: tls.authorities });
+    // Close idle connections before the agent does, which could race with the next request.
+    this.#connections = new Agent({ keepAlive: true, timeout: 2_000, ca: tls.authorities });
     this.name = name;
     this.address = address;
     this.dataFolder = join(folder, name);
@@ -139,7 +141,7 @@ export class AgentProcess {
     return ["unshare", isRoot ? "-m" : "-Urm", "sh", "-c", `${mount} && exec ${asUser} "$@"`, "sh"];
   }
 
-  /** Waits until it logs this once more than now. Call it before whatever makes the agent log it. */
+  /** Waits for the next occurrence of a log message. Call it before the action that causes the message. */
   async nextLog(message: string): Promise<void> {
     const count = (): number => this.log.split(`"msg":"${message}"`).length;
     const before = count();
@@ -174,7 +176,7 @@ export class AgentProcess {
     );
   }
 
-  /** A lease that ends that many milliseconds after the agent said what its clock shows. */
+  /** Returns a lease that expires `ms` from now on the agent's clock. */
   async leaseFor(ms: number): Promise<WritableUntil> {
     const { clock } = await this.state();
     return { clock: clock.id, untilMs: clock.nowMs + ms };
@@ -215,7 +217,7 @@ export class AgentProcess {
       user,
       password: user === "ratings" ? SECRETS.OWNER_PASSWORD : SECRETS.SUPERUSER_PASSWORD,
       database: "ratings",
-      connectionTimeoutMillis: 5_000,
+      connectionTimeoutMillis: 30_000,
       ssl: this.ssl,
     });
     client.on("error", () => undefined);
@@ -237,7 +239,7 @@ export class AgentProcess {
     return row?.["rows"] as number;
   }
 
-  /** Every process of the agent and its server: each stands in the data folder or below. */
+  /** Returns the agent's and the server's processes, identified by their working directory. */
   processes(): readonly number[] {
     return processesIn(this.dataFolder);
   }
@@ -246,15 +248,15 @@ export class AgentProcess {
     return running(Number(readFileSync(join(this.dataFolder, "data/postmaster.pid"), "utf8").split("\n")[0]));
   }
 
-  /** Stops every process where it is, as when the whole machine is frozen; the server first, so that the agent does not see it. */
+  /** Suspends all processes to simulate a frozen machine. Suspends the server first. */
   freeze(): void {
-    for (const pid of [...this.#serverProcesses(), this.#agent()]) process.kill(pid, "SIGSTOP");
+    for (const pid of [...this.#serverProcesses(), this.#agent()]) signalIfRunning(pid, "SIGSTOP");
   }
 
   /** Resumes the agent, or all processes. */
   thaw(who: "agent" | "all"): void {
     const pids = who === "agent" ? [this.#agent()] : [this.#agent(), ...this.#serverProcesses()];
-    for (const pid of pids) process.kill(pid, "SIGCONT");
+    for (const pid of pids) signalIfRunning(pid, "SIGCONT");
   }
 
   #agent(): number {
@@ -267,13 +269,7 @@ export class AgentProcess {
 
   /** Simulates a power loss: kills the agent and its server. */
   kill(): void {
-    for (const pid of this.processes()) {
-      try {
-        process.kill(pid, "SIGKILL");
-      } catch {
-        // It ended with its parent.
-      }
-    }
+    for (const pid of this.processes()) signalIfRunning(pid, "SIGKILL");
   }
 
   killAgent(): void {
@@ -287,7 +283,7 @@ export class AgentProcess {
     await once(child, "exit");
   }
 
-  async untilNoProcesses(withinMs: number): Promise<void> {
+  async untilNoProcesses(withinMs = 60_000): Promise<void> {
     const deadline = performance.now() + withinMs;
     while (this.processes().length > 0) {
       if (performance.now() > deadline)
@@ -297,14 +293,14 @@ export class AgentProcess {
   }
 }
 
-/** Asks an agent; rejects if its certificate isn't accepted. */
+/** Sends a request to an agent. Rejects if its certificate isn't trusted. */
 export async function callAgent(
   options: RequestOptions,
   token: string,
   body?: unknown,
 ): Promise<{ status: number; body: unknown }> {
   const sent = request({ port: 8432, headers: { authorization: `Bearer ${token}` }, ...options });
-  // It may answer before it has read everything, and close the connection.
+  // The agent may respond and close the connection before it has read the whole request.
   sent.on("error", () => undefined);
   sent.end(typeof body === "string" ? body : JSON.stringify(body));
   const [response] = (await once(sent, "response")) as [IncomingMessage];
@@ -315,6 +311,14 @@ export async function callAgent(
 function running(pid: number | undefined): number {
   if (pid === undefined || !Number.isInteger(pid) || pid <= 1) throw new Error(`no process: ${pid}`);
   return pid;
+}
+
+function signalIfRunning(pid: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(pid, signal);
+  } catch {
+    // The process has exited since it was listed.
+  }
 }
 
 function processesIn(folder: string): readonly number[] {

@@ -219,7 +219,7 @@ describe("a target", () => {
     site.tool.takeNow(site.signal).catch(() => undefined);
     const throttled =
       "select pg_terminate_backend(pid) from pg_stat_activity where wait_event ilike 'BaseBackupThrottle'";
-    await expect.poll(() => portland.query(throttled, "postgres"), { timeout: 60_000 }).toHaveLength(1);
+    await expect.poll(() => portland.query(throttled, "postgres")).toHaveLength(1);
     delete site.plan.maxRateKb;
   });
 });

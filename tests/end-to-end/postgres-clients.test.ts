@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { fromGuide } from "./guide-code.ts";
 import { AgentFleet, SECRETS, type AgentProcess } from "./postgres-agents.ts";
 
-/** Clients of a store whose primary moves. */
+/** Tests clients across a change of primary. */
 let fleet: AgentFleet;
 let seattle: AgentProcess;
 let portland: AgentProcess;
@@ -73,11 +73,13 @@ it("keeps a logical replication slot through a failover and back (A17)", async (
 
 const JDBC = "/usr/share/java/postgresql.jar";
 const LIBPQ = "/usr/include/postgresql";
+const NPGSQL = process.env["NPGSQL"];
 const lacksDrivers = !(existsSync(JDBC) && existsSync(LIBPQ)) && process.env["HOLDFAST_CI"] === undefined;
 
-/** Builds a program from each driver's code and settings in the guide. Each pays once. */
+const guide = (pattern: RegExp): string => fromGuide("write-safely.md", pattern);
+
+/** Builds a program from each driver's code and settings in the guide. Each makes one payment. */
 async function buildDrivers(authorities: string): Promise<readonly (readonly [string, ...string[]])[]> {
-  const guide = (pattern: RegExp): string => fromGuide("write-safely.md", pattern);
   const [java, c] = [join(fleet.folder, "Pay.java"), join(fleet.folder, "pay")];
   writeFileSync(
     java,
@@ -99,7 +101,28 @@ async function buildDrivers(authorities: string): Promise<readonly (readonly [st
     ["java", "-cp", `${JDBC}:${fleet.folder}`, "Pay", `jdbc:postgresql://${fleet.serviceAddress}/ratings${options}`],
     [c, guide(/`(connect_timeout.*?)`/)],
     [process.execPath, "--input-type=module", "-e", js],
+    ...(NPGSQL === undefined ? [] : [await buildWithNpgsql(NPGSQL, authorities)]),
   ];
+}
+
+async function buildWithNpgsql(library: string, authorities: string): Promise<readonly [string, ...string[]]> {
+  const folder = join(fleet.folder, "dotnet");
+  mkdirSync(folder);
+  // The web SDK has the logging library that Npgsql needs, so nothing is downloaded.
+  writeFileSync(
+    join(folder, "pay.csproj"),
+    `<Project Sdk="Microsoft.NET.Sdk.Web">
+      <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+      <ItemGroup><Reference Include="${library}" /></ItemGroup>
+    </Project>`,
+  );
+  writeFileSync(
+    join(folder, "pay.cs"),
+    `using Npgsql; await Pay(NpgsqlDataSource.Create(args[0]), 4, 10); ${guide(/```csharp\n([^`]*)/)}`,
+  );
+  await run("dotnet", ["build", "--disable-build-servers", "--source", ".", "--output", "bin"], { cwd: folder });
+  const settings = `Host=${fleet.serviceAddress};${guide(/`(Timeout=.*?)`/)};${guide(/`(SSL Mode.*?)`/)}${authorities}`;
+  return ["dotnet", join(folder, "bin/pay.dll"), settings];
 }
 
 it.skipIf(lacksDrivers)(
@@ -128,17 +151,19 @@ it.skipIf(lacksDrivers)(
 
     const admin = await seattle.connect("postgres");
     const waiting = "from pg_stat_activity where wait_event = 'SyncRep' and usename = 'ratings'";
-    const untilThree = (rows: string) =>
-      expect.poll(async () => (await admin.query(`select ${rows}`)).rowCount, PATIENCE).toBeGreaterThanOrEqual(3);
-    await untilThree(waiting);
+    const untilAll = (rows: string) =>
+      expect
+        .poll(async () => (await admin.query(`select ${rows}`)).rowCount, PATIENCE)
+        .toBeGreaterThanOrEqual(drivers.length);
+    await untilAll(waiting);
     await admin.query(`select pg_cancel_backend(pid) ${waiting}`);
-    // The rows are now visible at this site only. The retries find them, and must wait all the same.
-    await untilThree("from payment");
-    await untilThree(waiting);
+    // The rows now exist only at this site. The retries find them, but must still wait for the standby.
+    await untilAll("from payment");
+    await untilAll(waiting);
     seattle.freeze();
     primary = portland;
     await portland.become("primary", 4);
     await paid;
-    expect(await portland.count("payment")).toBe(3);
+    expect(await portland.count("payment")).toBe(drivers.length);
   },
 );

@@ -84,10 +84,10 @@ describe.skipIf(skipWithoutDocumentdb)(
       await failOver(seattle, portland, false);
       await seattle.become("standby", term, { upstream: portland.upstream });
       expect([times(seattle, REWOUND), times(seattle, CLONED)]).toEqual([1, 0]);
+      await expect.poll(() => seattle.count("rating")).toBe(3);
       expect(await seattle.query("select stars from rating order by id", "postgres")).toEqual(
         await portland.query("select stars from rating order by id"),
       );
-      expect(await seattle.count("rating")).toBe(3);
       expect(asideOf(seattle)).toEqual([]);
     });
 
@@ -97,7 +97,7 @@ describe.skipIf(skipWithoutDocumentdb)(
       await portland.become("standby", term, { upstream: seattle.upstream });
       expect([times(portland, REWOUND), times(portland, CLONED)]).toEqual([0, clones + 1]);
       expect(portland.log).toContain("it broke");
-      expect(await portland.count("rating")).toBe(await seattle.count("rating"));
+      await expect.poll(() => portland.count("rating")).toBe(await seattle.count("rating"));
     });
 
     it("keeps its data if some may exist nowhere else (A6)", async () => {
@@ -113,7 +113,7 @@ describe.skipIf(skipWithoutDocumentdb)(
       const clones = times(portland, CLONED);
       await portland.become("standby", term, { upstream: seattle.upstream });
       expect([times(portland, REWOUND), times(portland, CLONED)]).toEqual([1, clones + 1]);
-      expect(await portland.count("rating")).toBe(await seattle.count("rating"));
+      await expect.poll(() => portland.count("rating")).toBe(await seattle.count("rating"));
     });
 
     it("keeps its data if the standby that had them was reset to an older copy (A6, B2)", async () => {

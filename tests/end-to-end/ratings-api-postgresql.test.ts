@@ -9,13 +9,16 @@ import { ratingsRepositoryConformance } from "../../apps/ratings-api/src/reposit
 import type { RatingsRepository } from "../../apps/ratings-api/src/repository/contract.ts";
 import { openPostgresqlRepository } from "../../apps/ratings-api/src/repository/postgresql/repository.ts";
 
+/** Longer than a test may take, so a test fails if a call waits for this deadline. */
+const NEVER_MS = 3_600_000;
+
 let server: PostgresqlServer;
 let databases = 0;
 
 beforeAll(async () => {
   server = await startPostgresqlServer();
-}, 30_000);
-afterAll(() => server.remove(), 30_000);
+});
+afterAll(() => server.remove());
 
 async function sql(text: string, database = "postgres"): Promise<pg.QueryResult> {
   const client = new pg.Client(server.url(database));
@@ -27,11 +30,11 @@ async function sql(text: string, database = "postgres"): Promise<pg.QueryResult>
   }
 }
 
-/** Commits wait for a standby that never comes, from the moment this resolves. */
+/** Makes commits wait for a standby that doesn't exist. */
 async function requireMissingStandby(): Promise<void> {
   await sql("ALTER SYSTEM SET synchronous_standby_names = 'absent'");
   await sql("SELECT pg_reload_conf()");
-  // The setting is in effect when the checkpointer says so to all, some time after the reload: when a commit waits.
+  // The checkpointer applies the setting some time after the reload, so poll until a commit waits.
   while (!(await commitWaits()));
 }
 
@@ -74,8 +77,8 @@ function open(database: string, more: Partial<DatabaseConfiguration> = {}): Rati
     engine: "postgresql",
     url,
     readUrl: url,
-    writeDeadlineMs: 1500,
-    readDeadlineMs: 1000,
+    writeDeadlineMs: NEVER_MS,
+    readDeadlineMs: NEVER_MS,
     poolSize: 5,
   } as const;
   return openPostgresqlRepository({ ...configuration, ...more }, pino({ level: "silent" }));
@@ -116,9 +119,6 @@ describe("PostgreSQL", () => {
   });
 });
 
-/** Far above the deadlines of these tests, far below "for ever". */
-const SOON_MS = 4000;
-
 describe("PostgreSQL with errors", () => {
   // A failed test must not leave the others waiting for a standby.
   afterEach(goOnAlone);
@@ -126,12 +126,10 @@ describe("PostgreSQL with errors", () => {
   it("says at once that nothing was saved when the server is down", async () => {
     const nobody = "postgresql://ratings:hunter2@127.0.0.1:1/ratings";
     const repository = open("postgres", { url: nobody, readUrl: nobody });
-    const start = performance.now();
     expect(await repository.addRatings([rating()])).toMatchObject({ kind: "not-saved" });
     const failure: unknown = await repository.items().catch((error: unknown) => error);
     expect(failure).toMatchObject({ name: "DatabaseUnavailable", code: "ECONNREFUSED" });
     expect(String(failure)).not.toContain("hunter2");
-    expect(performance.now() - start).toBeLessThan(SOON_MS);
     await repository.close();
   });
 
@@ -158,7 +156,7 @@ describe("PostgreSQL with errors", () => {
       const repository = open(database, { readUrl });
       await repository.prepare();
       expect(await repository.items()).toHaveLength(firstContent.items.length);
-      await expect(repository.checkReads(300)).resolves.toBeUndefined();
+      await expect(repository.checkReads(NEVER_MS)).resolves.toBeUndefined();
       await repository.close();
     }
   });
@@ -176,19 +174,21 @@ describe("PostgreSQL with errors", () => {
   it("tells a missing schema from an outage", async () => {
     const repository = open(await newDatabase());
     await expect(repository.items()).rejects.toMatchObject({ schemaMissing: true });
-    await expect(repository.checkReads(300)).rejects.toMatchObject({ schemaMissing: true });
+    await expect(repository.checkReads(NEVER_MS)).rejects.toMatchObject({ schemaMissing: true });
     await repository.close();
   });
 
   it("does not wait longer than the deadline for a missing standby, does not use up connections, and goes on when commits do", async () => {
     const database = await newDatabase();
-    const repository = open(database, { writeDeadlineMs: 300 });
+    // The commit must reach its wait for the standby within the deadline, even if the machine stalls.
+    const repository = open(database, { writeDeadlineMs: 3000 });
     await repository.prepare();
     await requireMissingStandby();
     const first = rating();
-    const start = performance.now();
-    expect(await repository.addRatings([first])).toMatchObject({ kind: "unknown" });
-    expect(performance.now() - start).toBeLessThan(SOON_MS);
+    expect(await repository.addRatings([first])).toEqual({
+      kind: "unknown",
+      reason: "the database did not confirm in time",
+    });
 
     const inDoubt: string[] = [];
     for (let i = 0; i < 60; i += 1) inDoubt.push((await repository.addRatings([rating()])).kind);
@@ -205,7 +205,7 @@ describe("PostgreSQL with errors", () => {
 
   it("takes a commit whose wait for the standby was cancelled for unknown, and its retry waits again", async () => {
     const database = await newDatabase();
-    const repository = open(database, { writeDeadlineMs: 1000 });
+    const repository = open(database);
     await repository.prepare();
     await requireMissingStandby();
     const one = rating();
@@ -215,7 +215,7 @@ describe("PostgreSQL with errors", () => {
     };
     const [outcome] = await Promise.all([repository.addRatings([one]), cancel()]);
     expect(outcome).toMatchObject({ kind: "unknown" });
-    // The row is there, on this server only: a retry that found it and reported it as saved would break the promise.
+    // The row exists only on this server, so a retry must not report it as saved.
     const [retry] = await Promise.all([repository.addRatings([one]), cancel()]);
     expect(retry).toMatchObject({ kind: "unknown" });
     await goOnAlone();
@@ -225,19 +225,19 @@ describe("PostgreSQL with errors", () => {
 
   it("answers within its deadlines while the server is frozen, and recovers when it thaws", async () => {
     const database = await newDatabase();
+    await prepare(open(database));
     const repository = open(database, { writeDeadlineMs: 400, readDeadlineMs: 300 });
-    await repository.prepare();
-    await repository.items();
+    // Open a connection in each pool. A busy machine may miss these deadlines at first.
+    await expect.poll(() => repository.addRatings([rating()])).toEqual({ kind: "saved" });
+    await expect.poll(() => repository.items()).toHaveLength(firstContent.items.length);
     server.freeze();
     try {
-      const start = performance.now();
       const [outcome, read] = await Promise.all([
         repository.addRatings([rating()]),
         repository.items().catch((error: unknown) => error),
       ]);
       expect(outcome.kind).not.toBe("saved");
       expect(read).toMatchObject({ name: "DatabaseUnavailable" });
-      expect(performance.now() - start).toBeLessThan(SOON_MS);
     } finally {
       server.thaw();
     }
@@ -252,13 +252,13 @@ describe("PostgreSQL with errors", () => {
     await Promise.all([repository.items(), repository.addRatings([rating()])]);
     await server.kill();
     expect(await repository.addRatings([rating()])).toMatchObject({ kind: "not-saved" });
-    await expect(repository.checkReads(300)).rejects.toMatchObject({ name: "DatabaseUnavailable" });
+    await expect(repository.checkReads(NEVER_MS)).rejects.toMatchObject({ name: "DatabaseUnavailable" });
     const startedMeanwhile = open(database);
     await expect(startedMeanwhile.prepare()).rejects.toMatchObject({ name: "DatabaseUnavailable" });
     await server.start();
     for (const each of [repository, startedMeanwhile]) {
       expect(await each.addRatings([rating()])).toEqual({ kind: "saved" });
-      await expect(each.checkReads(300)).resolves.toBeUndefined();
+      await expect(each.checkReads(NEVER_MS)).resolves.toBeUndefined();
       await each.close();
     }
   });

@@ -1,9 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { BackupLab } from "../../packages/holdfast/benches/backup-lab.ts";
-import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
+import type { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
 import { now } from "./backup-site.ts";
+import { createTolerantLab } from "./tolerant-lab.ts";
 
-/** Two sites restart and copy their data, which takes a busy machine minutes. */
+/** Two sites restart and copy their data, which can take minutes on a busy machine. */
 const TIMEOUT_MS = 400_000;
 
 /** Runs the user's commands against a lab. */
@@ -13,10 +14,10 @@ describe("backups of the ratings application", { timeout: TIMEOUT_MS }, () => {
   let before: string;
 
   beforeAll(async () => {
-    lab = await LabSession.create({ port: 18_090 });
+    lab = await createTolerantLab(18_092, { backups: true });
     store = new BackupLab(lab);
     await lab.up();
-    await lab.untilWhole(120_000);
+    await lab.untilWhole();
     await store.untilArchived();
   }, TIMEOUT_MS);
   afterAll(() => lab.dispose());

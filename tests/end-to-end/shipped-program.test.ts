@@ -15,10 +15,10 @@ const folder = mkdtempSync(join(tmpdir(), "holdfast-shipped-"));
 const file = join(folder, "flotte-é.yaml");
 const old = join(folder, "old.yaml");
 const unusable = join(folder, "unusable.yaml");
-/** What the commands write. Both programs get the same path, one after the other. */
+/** Output folder. Both programs use the same path, one after the other. */
 const out = join(folder, "out");
 
-/** Nothing runs below this folder, so commands about a lab report that. */
+/** Points to a folder without a running lab. */
 const environment = { HOLDFAST_LAB_DIR: join(folder, "lab"), KUBECONFIG: join(folder, "no-kubeconfig") };
 
 beforeAll(() => {
@@ -55,7 +55,7 @@ async function withFiles(running: Promise<Captured>) {
   return { exitCode, stdout, err, files };
 }
 
-/** The arguments of every command, so that both programs get far enough to say something about this fleet, or about what is missing. */
+/** Arguments for each command, so that both programs get past argument validation. */
 const argumentsOf: Readonly<Record<string, readonly string[]>> = {
   init: [out],
   check: [file, "--against", old],

@@ -23,7 +23,7 @@ interface Reply {
 interface HubOptions {
   /** `seattle.azurestack.contoso.com` */
   readonly name: string;
-  /** For the authority that signs its certificates. */
+  /** Folder for the Hub's certificate authority. */
   readonly folder: string;
   readonly baseImage: string;
   /** Called after each change, so that fake programs can see the machines. */
@@ -31,8 +31,8 @@ interface HubOptions {
 }
 
 /**
- * Stands in for an Azure Stack Hub: its metadata, the log-in and Resource Manager, as far as AKS Engine asks. Programs come to it
- * through `HTTPS_PROXY`, so that they use the Hub's real names. It also answers for the cluster's API server, where each machine is a ready node
+ * A fake Azure Stack Hub with the metadata, login and Resource Manager APIs that AKS Engine uses. Programs reach it
+ * through `HTTPS_PROXY`, so that they use the Hub's real names. It also fakes the cluster's API server, where each machine is a ready node
  * without pods.
  */
 export class AzureStackHub {
@@ -87,7 +87,7 @@ export class AzureStackHub {
     for (const server of [this.#proxy, this.#tls, this.#kubernetes]) server.close().closeAllConnections();
   }
 
-  /** For a program that is to find this Hub. */
+  /** Environment variables that direct a program to this Hub. */
   get environment(): Readonly<Record<string, string>> {
     const { port } = this.#proxy.address() as AddressInfo;
     return { HTTPS_PROXY: `http://127.0.0.1:${port}`, SSL_CERT_FILE: this.#authority };
@@ -156,10 +156,10 @@ export class AzureStackHub {
     return { body: name === undefined ? { apiVersion: "v1", kind: "NodeList", items } : readyNode(name) };
   }
 
-  /** Below the subscription, in small letters: Resource Manager compares names without case. */
+  /** `path` is relative to the subscription, and lowercase because Resource Manager ignores case. */
   #resource(method: string, path: string, text: string): Reply | undefined {
     if (path === "") {
-      // Programs ask without a token first, to learn which directory to log in at.
+      // Clients first send a request without a token, to discover the login directory.
       const at = `Bearer authorization_uri="https://login.microsoftonline.com/${TENANT}", error="invalid_token"`;
       return {
         status: 401,
@@ -192,7 +192,7 @@ export class AzureStackHub {
     return { status: 204 };
   }
 
-  /** The marketplace has the one base image, whichever SKU is asked for. */
+  /** Returns the same base image for every SKU. */
   #image(path: string): Reply {
     const { baseImage } = this.#options;
     const name = path.endsWith("/versions") ? [{ name: baseImage }] : { name: path.split("/").at(-1) };
@@ -231,7 +231,7 @@ interface Deployment {
   };
 }
 
-/** AKS Engine names a pool's machines by a prefix, and counts from an offset: the variables of its templates say both. */
+/** Derives a pool's machine names from the prefix and offset in AKS Engine's template variables. */
 function machinesOf({ template, parameters }: Deployment["properties"]): readonly Machine[] {
   const valueOf = (variable: string): unknown => {
     const value = template.variables[variable];

@@ -51,6 +51,18 @@ describe("a cron job that follows the primary", () => {
     expect(await stateAt(small.portland, "invoices-1")).toBe("started");
   });
 
+  it("runs if a new controller reads the lease of a dead primary after it has seen the run", async () => {
+    await small.portland.stop();
+    await small.seattle.vanish();
+    await comesDue(small.portland, "invoices-1");
+    small.cut("portland", "portland");
+    small.portland.start();
+    await small.clock.advance(100);
+    small.heal();
+    await small.clock.advance(10_000);
+    expect(await stateAt(small.portland, "invoices-1")).toBe("started");
+  });
+
   it("doesn't run again at a returning site, where Kubernetes creates the missed run late", async () => {
     await small.seattle.vanish();
     await small.clock.advance(10_000);

@@ -220,6 +220,9 @@ describe("a request after a crash of the controller", () => {
     site.hasMajority = true;
     const before = site.tried.length;
     await site.run();
+    expect(await site.said()).toContain("accepted");
+    await site.clock.advance(2000);
+    await site.run();
     expect(await site.said()).toContain("failed: the controller restarted before the result was known");
     expect(site.tried).toHaveLength(before);
   });

@@ -1,5 +1,6 @@
 import { setMaxListeners } from "node:events";
 import { readFileSync } from "node:fs";
+import { onTestFinished } from "vitest";
 import type { KeptStatus, SiteStatus } from "../../packages/holdfast/src/api-contract/index.ts";
 import { unwrap } from "../../packages/holdfast/src/base/index.ts";
 import type { Random } from "../../packages/holdfast/src/base/index.ts";
@@ -132,7 +133,6 @@ export class Place {
   readonly log: string[] = [];
   readonly #role: "site" | "witness";
   readonly #all: SmallFleet;
-  /** Number of controllers. */
   #controllers: readonly Replica[] = [];
   #started = 0;
 
@@ -189,7 +189,7 @@ export class Place {
   /** Starts another controller. `identity`: name of its pod, which stays the same after a restart. */
   start(identity = `${this.name}-${(this.#started += 1)}`): Replica {
     const stop = new AbortController();
-    // All loops wait for it.
+    // Every loop adds an abort listener.
     setMaxListeners(0, stop.signal);
     const { clock, random } = this.#all;
     const life = { isOver: false };
@@ -326,4 +326,16 @@ export class Place {
       follow: (query, onChange, signal, onError) => ask(() => cluster.follow(query, onChange, signal, onError)),
     };
   }
+}
+
+/** Starts a fleet that stops when the test ends. */
+export async function fleetWith(...how: Parameters<typeof SmallFleet.with>): Promise<SmallFleet> {
+  const made = await SmallFleet.with(...how);
+  onTestFinished(() => made.stop());
+  return made;
+}
+
+export async function placeAt(site: string): Promise<Place> {
+  // Disable jitter, so that probe times are predictable.
+  return (await fleetWith([site], { random: { next: () => 0 } })).place(site);
 }

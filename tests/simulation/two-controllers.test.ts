@@ -115,3 +115,110 @@ it("replaces a dead leader at a standby's site, which would miss the election", 
   await fleet.clock.advance(3000);
   expect(fleet.portland.store()).toMatchObject({ role: "primary", term: 2 });
 });
+
+it("doesn't count a site's time as a standby as a late renewal", async () => {
+  for (const site of ["seattle", "portland"]) {
+    fleet.cut("seattle", "portland");
+    fleet.cut(site, "boise");
+    await fleet.clock.advance(3000);
+    fleet.heal();
+    await fleet.clock.advance(5000);
+  }
+  expect(fleet.seattle.store()).toMatchObject({ role: "primary", term: 3 });
+  expect(fleet.seattle.store().extendedTtlMs).toBeUndefined();
+});
+
+it("keeps users at the primary's site if a follower's first read of the register fails", async () => {
+  fleet.cutFrom("seattle", "portland");
+  fleet.cutFrom("seattle", "boise");
+  const follower = fleet.seattle.start();
+  await fleet.clock.advance(1);
+  fleet.heal();
+  await fleet.clock.advance(3000);
+  expect(follower.controller.status().answers).toEqual(first.controller.status().answers);
+});
+
+it.each(["stop", "kill"] as const)("never empties the primary's endpoints during a handover (%s)", async (end) => {
+  const slices = { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice", namespace: "ratings" };
+  const counts = new Set<number>();
+  const done = new AbortController();
+  const watching = fleet.seattle.cluster.follow(
+    slices,
+    ([slice]) => counts.add(((slice?.["endpoints"] ?? []) as readonly object[]).length),
+    done.signal,
+  );
+  await fleet.clock.advance(100);
+  await first[end]();
+  await fleet.clock.advance(3000);
+  done.abort();
+  await watching;
+  expect([...counts]).toEqual([1]);
+});
+
+it("keeps the primary when the leader is killed and its site's API server hangs", async () => {
+  const { cluster } = fleet.seattle;
+  const replace = cluster.replace.bind(cluster);
+  cluster.replace = async (manifest, signal) => {
+    if (manifest.kind === "Lease") await fleet.clock.sleep(2000, signal);
+    return replace(manifest, signal);
+  };
+  first.kill();
+  await expectSteadyPrimary(3000);
+  cluster.replace = replace;
+});
+
+it("doesn't swap leaders repeatedly at an isolated site", async () => {
+  const { log } = fleet.seattle;
+  log.length = 0;
+  fleet.cut("seattle", "portland");
+  fleet.cut("seattle", "boise");
+  await fleet.clock.advance(5000);
+  expect(log.filter((message) => message === "leading this site")).toHaveLength(1);
+});
+
+it("lets the lease of a dead database without standbys expire, so that an operator can force a failover", async () => {
+  fleet.portland.database.answering = false;
+  await fleet.clock.advance(5000);
+  fleet.seattle.database.answering = false;
+  await fleet.clock.advance(45_000);
+  const register = { apiVersion: "v1", kind: "ConfigMap", namespace: "holdfast-registers" };
+  const before = await fleet.boise.cluster.list(register);
+  await fleet.clock.advance(15_000);
+  expect(await fleet.boise.cluster.list(register)).toEqual(before);
+});
+
+it("isn't ready before it knows which sites are in sync, but doesn't wait forever", async () => {
+  fleet.seattle.cluster.reachable = false;
+  fleet.cut("seattle", "portland");
+  fleet.cut("seattle", "boise");
+  const { controller } = fleet.seattle.start();
+  await fleet.clock.advance(100);
+  expect(controller.handle("/readyz")?.status).toBe(503);
+  await fleet.clock.advance(5000);
+  expect(controller.handle("/readyz")?.status).toBe(200);
+});
+
+it("leads again at a standby's site if its successor dies before it has changed the register", async () => {
+  const second = fleet.portland.start();
+  await fleet.clock.advance(1000);
+  fleet.cut("portland", "boise");
+  await fleet.seattle.vanish();
+  await fleet.clock.advance(3000);
+  expect(fleet.portland.log.filter((message) => message === "leading this site")).toHaveLength(2);
+  second.kill();
+  fleet.heal();
+  await fleet.clock.advance(1000);
+  expect(fleet.portland.store()).toMatchObject({ role: "primary", term: 2 });
+});
+
+it("limits how often leaders swap while an election waits for a dead database", async () => {
+  fleet.portland.start();
+  await fleet.clock.advance(1000);
+  fleet.portland.database.answering = false;
+  await fleet.seattle.vanish();
+  await fleet.clock.advance(5000);
+  expect(fleet.portland.log.filter((message) => message === "leading this site").length).toBeLessThanOrEqual(20);
+  fleet.portland.database.answering = true;
+  await fleet.clock.advance(2000);
+  expect(fleet.portland.store()).toMatchObject({ role: "primary" });
+});

@@ -5,7 +5,7 @@ import type { PoolState, WriteOutcome } from "./repository/contract.ts";
 export interface Metrics {
   observeRequest(method: string, route: string, status: number, seconds: number): void;
   observeWrite(outcome: WriteOutcome["kind"]): void;
-  /** The exposition format and its content type. */
+  /** Returns the metrics in Prometheus' text format, with the content type. */
   expose(): Promise<{ readonly contentType: string; readonly text: string }>;
 }
 

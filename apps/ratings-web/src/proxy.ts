@@ -8,10 +8,10 @@ export interface ProxyOptions {
   readonly ownHeaders: Readonly<Record<string, string>>;
 }
 
-/** Bodies up to this size are kept, so that they can be sent again. */
+/** Bodies up to this size are buffered for retries. */
 const keptBytesMax = 64 * 1024;
 
-/** Headers of a single connection (RFC 9110 section 7.6.1), and the client's identity, which the API doesn't need. */
+/** Hop-by-hop headers (RFC 9110 section 7.6.1), and the client's identity, which the API doesn't need. */
 const notForwarded = new Set([
   "connection",
   "keep-alive",

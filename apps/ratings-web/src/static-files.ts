@@ -12,7 +12,7 @@ export interface StaticFile {
   readonly gzipped?: Buffer;
   /** A strong validator: quoted, derived from the content. */
   readonly etag: string;
-  /** Adds the version of the content as `?v=`, so that the file behind a URL never changes. */
+  /** Content version, added to URLs as `?v=` so that they can be cached indefinitely. */
   readonly version: string;
 }
 

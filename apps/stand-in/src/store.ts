@@ -75,7 +75,7 @@ function ifTableIsMissing<T>(act: () => T): (error: unknown) => T {
 function mongodbStore(name: string, uri: string): Store {
   const use = async <T>(act: (entries: Collection) => Promise<T>): Promise<T> => {
     const { MongoClient } = await import("mongodb");
-    const client = new MongoClient(uri, { serverSelectionTimeoutMS: TIMEOUT_MS, timeoutMS: TIMEOUT_MS });
+    const client = new MongoClient(uri, { serverSelectionTimeoutMS: TIMEOUT_MS, socketTimeoutMS: TIMEOUT_MS });
     try {
       return await act(client.db().collection(TABLE));
     } finally {

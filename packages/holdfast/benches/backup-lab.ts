@@ -41,7 +41,7 @@ export class BackupLab {
     return (await client.query<unknown[]>({ text, rowMode: "array" }).finally(() => client.end())).rows[0]?.[0];
   }
 
-  /** Waits until both sites can restore a time. Default: any time. */
+  /** Waits until both sites can restore to `time`. Default: any point in time. */
   async untilArchived(time = ""): Promise<void> {
     for (const site of SITES) {
       await until(`the archive of ${site} is complete`, async () => {

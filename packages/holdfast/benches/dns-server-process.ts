@@ -3,7 +3,7 @@ import { slowAnswer } from "../src/adapters/dns-server/slow-answer.ts";
 import { serveUdp } from "../src/adapters/dns-server/udp.ts";
 import { zone } from "./dns-zone.ts";
 
-/** `table`: what the product serves. `naive`: decode, search, encode, on the same socket code. */
+/** `table` is the production server. `naive` decodes, searches and encodes for each query, with the same socket code. */
 export type BenchServer = "table" | "naive";
 
 const address = "127.0.0.1";
@@ -33,7 +33,7 @@ const start: Readonly<Record<BenchServer, () => Promise<number>>> = {
   },
 };
 
-/** The name as the map has it, read from the labels. */
+/** Returns the queried name in the format of the map's keys. */
 function questionOf(query: Buffer): string {
   const labels: string[] = [];
   for (let at = 12; (query[at] ?? 0) > 0; at += 1 + (query[at] ?? 0)) {

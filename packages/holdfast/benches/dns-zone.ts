@@ -1,7 +1,7 @@
 import type { RecordSet, Zone } from "../src/core/traffic/index.ts";
 
 export const origin = "ratings.example";
-/** As many as in the measurements of peers that docs/decisions/pre-encoded-answers.md compares with. */
+/** The zone has the same size as in the benchmarks that docs/decisions/pre-encoded-answers.md compares with. */
 export const hosts: readonly string[] = Array.from({ length: 1000 }, (_, i) => `host${i}.${origin}`);
 
 const authority: RecordSet = {

@@ -52,14 +52,14 @@ async function startServer(server: BenchServer): Promise<{ server: BenchServer; 
   return { server, child, port: message.port };
 }
 
-/** User and system time so far, microseconds. */
+/** Returns the user and system CPU time in microseconds. */
 async function cpuOf(child: ChildProcess): Promise<number> {
   child.send("cpu");
   const [message] = (await once(child, "message")) as [{ cpuUs: number }];
   return message.cpuUs;
 }
 
-/** Answers received in SECONDS, with WINDOW queries always under way: 95 in 100 for names that exist, a fifth in mixed case. */
+/** Counts responses for SECONDS, with WINDOW queries in flight. 95 % of the names exist, and 20 % use mixed case. */
 async function ask(port: number): Promise<number> {
   const queries = Array.from({ length: 1000 }, (_, i) =>
     query(i % 20 === 0 ? `nope${i}.${origin}` : (hosts[i] ?? ""), i),

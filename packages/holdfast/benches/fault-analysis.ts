@@ -55,15 +55,17 @@ function fleetOf(sites: number, workers: number): ParsedFleet {
   return unwrap(parseFleetDocument(generatedFleet({ sites, workers }), "generated.yaml"));
 }
 
-/** The first round warms up and does not count. */
+/** Discards the first round as a warm-up. */
 function measure<T>(work: () => T): { readonly result: T; readonly ms: string; readonly mebibytes: string } {
-  let result = work();
+  const result = work();
+  // A freed result would offset the memory of the next.
+  const retained = [];
   const times: number[] = [];
   const memory: number[] = [];
   for (let round = 0; round < ROUNDS; round++) {
     collect();
     const [before, cpu] = [process.memoryUsage().heapUsed, process.cpuUsage()];
-    result = work();
+    retained.push(work());
     const spent = process.cpuUsage(cpu);
     collect();
     times.push((spent.user + spent.system) / 1_000);

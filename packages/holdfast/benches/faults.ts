@@ -5,6 +5,8 @@ import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { processesBelow } from "@holdfast/pocket-cluster";
 import { connectKubeconfig } from "../src/adapters/kubernetes/index.ts";
+import { CONTROLLER_NAME, SYSTEM_NAMESPACE } from "../src/core/cluster-objects/index.ts";
+import type { LabStatus } from "../src/lab/index.ts";
 import type { LabSession } from "./lab-session.ts";
 
 export interface FaultSetting {
@@ -12,14 +14,16 @@ export interface FaultSetting {
   readonly primary: string;
   readonly standby: string;
   readonly witness: string;
+  /** Resolves when a lost site or a cut link may return. By default, that is after a fixed time. */
+  readonly untilHandled?: () => Promise<unknown>;
 }
 
 /** A fault in the lab. It has been injected and repaired when `inflict` resolves. */
 export interface Fault {
   readonly name: string;
-  /** Why it cannot be shown on this machine. */
+  /** Reason why the fault can't be injected on this machine. */
   readonly unavailable?: string;
-  /** Establishes the fault's precondition. */
+  /** Establishes the fault's precondition. The torture test skips such faults. */
   readonly prepare?: (setting: Pick<FaultSetting, "lab">) => Promise<void>;
   readonly inflict: (setting: FaultSetting) => Promise<void>;
 }
@@ -32,7 +36,7 @@ const canTrace = process.getuid?.() === 0 && spawnSync("strace", ["true"]).statu
 export const faults: readonly Fault[] = [
   {
     name: "primary's site killed",
-    inflict: ({ lab, primary }) => lose(lab, primary),
+    inflict: (setting) => lose(setting, setting.primary),
   },
   {
     name: "primary's site frozen for 30 s",
@@ -51,9 +55,9 @@ export const faults: readonly Fault[] = [
   },
   {
     name: "link between the sites cut",
-    inflict: async ({ lab, primary, standby }) => {
+    inflict: async ({ lab, primary, standby, untilHandled }) => {
       await lab.inflict("cut", primary, standby);
-      await sleep(LASTS_MS);
+      await Promise.all([untilHandled?.(), outlastLease(lab)]);
       await lab.inflict("heal", primary, standby);
     },
   },
@@ -61,27 +65,27 @@ export const faults: readonly Fault[] = [
     // Longer than any client timeout, to show that the outage doesn't depend on the fault's duration.
     name: "link cut, users at the standby's site",
     prepare: ({ lab }) => putUsersAtStandby(lab),
-    inflict: async ({ lab, primary, standby }) => {
+    inflict: async ({ lab, primary, standby, untilHandled = () => sleep(4 * LASTS_MS) }) => {
       await lab.inflict("cut", primary, standby);
-      await sleep(4 * LASTS_MS);
+      await untilHandled();
       await lab.inflict("heal", primary, standby);
     },
   },
   {
     name: "primary cut off from everyone",
-    inflict: async ({ lab, primary, standby, witness }) => {
+    inflict: async ({ lab, primary, standby, witness, untilHandled = () => outlastLease(lab) }) => {
       await Promise.all([lab.inflict("cut", primary, standby), lab.inflict("cut", primary, witness)]);
-      await sleep(LASTS_MS);
+      await untilHandled();
       await Promise.all([lab.inflict("heal", primary, standby), lab.inflict("heal", primary, witness)]);
     },
   },
   {
     name: "witness killed",
-    inflict: ({ lab, witness }) => lose(lab, witness),
+    inflict: (setting) => lose(setting, setting.witness),
   },
   {
     name: "standby's site killed",
-    inflict: ({ lab, standby }) => lose(lab, standby),
+    inflict: (setting) => lose(setting, setting.standby),
   },
   {
     name: "primary's links flapping",
@@ -93,10 +97,25 @@ export const faults: readonly Fault[] = [
     },
   },
   {
-    name: "primary's controller killed",
+    name: "primary's controllers killed",
     inflict: async ({ lab, primary }) => {
       signal(await processes(lab, primary, isController), "SIGKILL");
       await sleep(LASTS_MS);
+      // Resets the pod's restart backoff, which would grow to minutes over several trials.
+      await deletePods(lab, primary, `${CONTROLLER_NAME}-`);
+      await scaleControllers(lab, primary, 1);
+    },
+  },
+  {
+    name: "leader of two controllers killed",
+    prepare: async ({ lab }) => scaleControllers(lab, (await lab.untilWhole()).stores[0]?.primary ?? "", 1),
+    inflict: async ({ lab, primary }) => {
+      const leader = await processes(lab, primary, isController);
+      await scaleControllers(lab, primary, 2);
+      await sleep(LASTS_MS);
+      signal(leader, "SIGKILL");
+      await sleep(LASTS_MS);
+      await scaleControllers(lab, primary, 1);
     },
   },
   {
@@ -109,7 +128,7 @@ export const faults: readonly Fault[] = [
   {
     name: "primary's controller deleted",
     inflict: async ({ lab, primary }) => {
-      await deletePods(lab, primary, "holdfast-controller-");
+      await deletePods(lab, primary, `${CONTROLLER_NAME}-`);
       await sleep(LASTS_MS);
     },
   },
@@ -165,6 +184,12 @@ export const faults: readonly Fault[] = [
   ]),
 ];
 
+export function faultNamed(name: string): Fault {
+  const fault = faults.find((each) => each.name === name);
+  if (fault !== undefined) return fault;
+  throw new Error(`unknown fault "${name}". Choose from:\n${faults.map((each) => each.name).join("\n")}`);
+}
+
 /** Makes system calls of a site's agent and server fail or wait, with strace's `inject`. Other sites on the same disk aren't affected. */
 function diskFault(role: "primary" | "standby", state: string, calls: string, effect: string): Fault {
   return {
@@ -181,13 +206,13 @@ function diskFault(role: "primary" | "standby", state: string, calls: string, ef
   };
 }
 
-/** Users are where the file prefers them, and the primary is not. */
+/** Ensures that the primary isn't at the site that serves the users. */
 async function putUsersAtStandby(lab: LabSession): Promise<void> {
-  // The lab's users ask DNS when they come, and not before.
+  // The lab resolves DNS only when a request arrives, so keep sending requests.
   const visits = setInterval(() => void fetch(lab.url).catch(() => undefined), 250);
   try {
     const { stores } = await lab.untilWhole();
-    // What went before may have taken the users along, until the site that they prefer is in step again.
+    // An earlier fault may have moved the users. They return when their preferred site is in sync, so wait for routing to settle.
     let at: string | undefined;
     await lab.untilSteady(({ answeredBy }) => {
       const before = at;
@@ -209,19 +234,41 @@ async function putUsersAtStandby(lab: LabSession): Promise<void> {
   }
 }
 
-/** As an eviction or a node drain does. */
+/** Resolves when the site has exactly this many controller pods, and all are ready. */
+export async function scaleControllers(lab: LabSession, site: string, replicas: number): Promise<void> {
+  const name = CONTROLLER_NAME;
+  const siteOf = ({ sites }: LabStatus) => sites.find((each) => each.name === site);
+  const cluster = await connectKubeconfig(siteOf(await lab.status())?.kubeconfig ?? "");
+  try {
+    const found = await cluster.get({ apiVersion: "apps/v1", kind: "Deployment", namespace: SYSTEM_NAMESPACE, name });
+    if (found === undefined) throw new Error(`${site} has no controller`);
+    // Without a version, the update can't conflict with a status update.
+    const { resourceVersion: _, ...metadata } = found.metadata;
+    await cluster.replace({ ...found, metadata, spec: { ...(found["spec"] as object), replicas } });
+  } finally {
+    cluster.close();
+  }
+  await lab.until((status) => {
+    const pods = siteOf(status)?.pods.filter((pod) => pod.name.startsWith(name)) ?? [];
+    return pods.length === replicas && pods.every(({ ready }) => ready);
+  });
+}
+
+/** Deletes pods, like an eviction or a node drain. */
 async function deletePods(lab: LabSession, site: string, prefix: string): Promise<void> {
   const { kubeconfig, pods = [] } = (await lab.status()).sites.find(({ name }) => name === site) ?? {};
+  const selected = pods.filter(({ name }) => name.startsWith(prefix));
+  if (selected.length === 0) throw new Error(`no pod at ${site} starts with ${prefix}`);
   const cluster = await connectKubeconfig(kubeconfig ?? "");
   try {
-    for (const { namespace, name } of pods.filter((pod) => pod.name.startsWith(prefix)))
+    for (const { namespace, name } of selected)
       await cluster.delete({ apiVersion: "v1", kind: "Pod", namespace, name });
   } finally {
     cluster.close();
   }
 }
 
-/** Processes may end meanwhile. */
+/** Ignores processes that have already exited. */
 function signal(pids: readonly number[], name: NodeJS.Signals | 0): readonly number[] {
   return pids.filter((pid) => {
     try {
@@ -236,19 +283,27 @@ async function untilGone(pids: readonly number[]): Promise<void> {
   while (signal(pids, 0).length > 0) await sleep(50);
 }
 
-async function lose(lab: LabSession, site: string): Promise<void> {
+/** On a busy machine, the lease may be longer than a fault usually lasts. */
+async function outlastLease(lab: LabSession): Promise<void> {
+  await sleep(LASTS_MS + ((await lab.status()).stores[0]?.extendedTtlMs ?? 0));
+}
+
+async function lose({ lab, untilHandled = () => outlastLease(lab) }: FaultSetting, site: string): Promise<void> {
   await lab.inflict("kill", site);
-  await sleep(LASTS_MS);
+  await untilHandled();
   await lab.inflict("start", site);
 }
 
+/** Throws if there are none, because the fault would have no effect. */
 async function processes(
   lab: LabSession,
   site: string,
   select: (commandLine: string) => boolean,
 ): Promise<readonly number[]> {
   const below = await processesBelow(join(lab.folder, "lab", "sites", site));
-  return below.map(({ pid }) => pid).filter((pid) => select(commandLineOf(pid)));
+  const pids = below.map(({ pid }) => pid).filter((pid) => select(commandLineOf(pid)));
+  if (pids.length === 0) throw new Error(`no process at ${site} matches ${select.name}`);
+  return pids;
 }
 
 function commandLineOf(pid: number): string {
@@ -262,5 +317,5 @@ function commandLineOf(pid: number): string {
 /** DocumentDB's server is started through a loader, so its children keep the postmaster's arguments after their own title. */
 const isPostmaster = (commandLine: string): boolean => /^(?!.*postgres: ).*postgres -D /.test(commandLine);
 const isOfServer = (commandLine: string): boolean => /postgres(:| -D )/.test(commandLine);
-const isController = (commandLine: string): boolean => commandLine.includes("holdfast-controller");
+const isController = (commandLine: string): boolean => commandLine.includes("/controller.js");
 const isOfDatabase = (commandLine: string): boolean => /postgres(-agent|:| -D )/.test(commandLine);

@@ -1,5 +1,5 @@
 import { execFile, spawn } from "node:child_process";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -11,7 +11,8 @@ import type { LabStatus, LabVerb } from "../src/lab/index.ts";
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const command = join(root, "packages/holdfast/bin/holdfast.js");
 
-const POLL_MS = 50;
+const POLL_MS = 150;
+const TIMEOUT_MS = 120_000;
 
 /** The ratings example for a benchmark's `--engine`. */
 export function exampleWith(engine: string): string {
@@ -36,13 +37,18 @@ export class LabSession {
   static async create(options: {
     readonly port: number;
     readonly file?: string;
+    /** Content of the fleet file, instead of `file`. */
+    readonly text?: string;
     readonly folder?: string;
-    /** Default: that of this checkout. */
+    /** The holdfast program to run. Defaults to the one in this checkout. */
     readonly program?: string;
   }): Promise<LabSession> {
-    const { port, file = exampleWith("postgresql"), program = command } = options;
+    const { port, text, file = exampleWith("postgresql"), program = command } = options;
     const folder = options.folder ?? (await mkdtemp(join(tmpdir(), "holdfast-lab-")));
-    return new LabSession(folder, port, file, program);
+    if (text === undefined) return new LabSession(folder, port, file, program);
+    // A lab refuses other files in its state folder.
+    await writeFile(`${folder}.yaml`, text);
+    return new LabSession(folder, port, `${folder}.yaml`, program);
   }
 
   private constructor(folder: string, port: number, file: string, program: string) {
@@ -59,7 +65,9 @@ export class LabSession {
   get environment(): NodeJS.ProcessEnv {
     // `lab install` puts DocumentDB into the user's state folder, not into this one.
     const documentdb = findDocumentdb(process.env);
-    return { ...process.env, HOLDFAST_DOCUMENTDB_BIN_DIR: documentdb, HOLDFAST_LAB_DIR: this.folder, NO_COLOR: "1" };
+    // Node.js would parse these certificates at the start of every command.
+    const { NODE_EXTRA_CA_CERTS: _, ...inherited } = process.env;
+    return { ...inherited, HOLDFAST_DOCUMENTDB_BIN_DIR: documentdb, HOLDFAST_LAB_DIR: this.folder, NO_COLOR: "1" };
   }
 
   /** Runs `holdfast ARGS`; never rejects. */
@@ -76,7 +84,7 @@ export class LabSession {
     });
   }
 
-  /** Runs it and expects exit code 0 and JSON. */
+  /** Runs a command and parses its JSON output. Throws if the exit code isn't 0. */
   async json<T>(...args: readonly string[]): Promise<T> {
     const outcome = await this.run(...args, "--format", "json");
     if (outcome.exitCode !== 0)
@@ -88,7 +96,7 @@ export class LabSession {
     return this.json<LabStatus>("lab", "up", this.file, "--detach", "--port", String(this.port), ...extra);
   }
 
-  /** In the foreground, as `npm start`; the caller ends it. */
+  /** Starts the lab in the foreground, like `npm start`. The caller must stop it. */
   upInForeground(): ReturnType<typeof spawn> {
     return spawn(process.execPath, [this.#program, "lab", "up", this.file, "--port", String(this.port)], {
       env: this.environment,
@@ -111,29 +119,29 @@ export class LabSession {
   }
 
   /** Resolves with the first status that fulfils the condition. */
-  async until(condition: (status: LabStatus) => boolean, timeoutMs = 20_000): Promise<LabStatus> {
+  async until(condition: (status: LabStatus) => boolean, timeoutMs = TIMEOUT_MS): Promise<LabStatus> {
     const deadline = performance.now() + timeoutMs;
     for (;;) {
       const status = await this.status();
       if (condition(status)) return status;
       if (performance.now() > deadline)
-        throw new Error(`not so after ${timeoutMs} ms: ${JSON.stringify(status, undefined, 2)}`);
+        throw new Error(`condition not met after ${timeoutMs} ms: ${summaryOf(status)}`);
       await sleep(POLL_MS);
     }
   }
 
-  /** Resolves when the condition has been true at every look for `forMs`. */
-  async untilSteady(condition: (status: LabStatus) => boolean, forMs: number, timeoutMs = 60_000): Promise<void> {
+  /** Resolves when the condition has been true at every poll for `forMs`. */
+  async untilSteady(condition: (status: LabStatus) => boolean, forMs: number): Promise<void> {
     let since = performance.now();
     await this.until((status) => {
       const now = performance.now();
       if (!condition(status)) since = now;
       return now - since >= forMs;
-    }, timeoutMs);
+    });
   }
 
-  /** True if all standbys are in sync and all pods are ready. */
-  untilWhole(timeoutMs = 30_000): Promise<LabStatus> {
+  /** Waits until all standbys are in sync and all pods are ready. */
+  untilWhole(timeoutMs = TIMEOUT_MS): Promise<LabStatus> {
     return this.until(
       (status) =>
         status.sites.every(
@@ -147,12 +155,28 @@ export class LabSession {
     );
   }
 
+  /** Ends the faults that are still in effect. */
+  async repair(): Promise<void> {
+    const { sites, links } = await this.status();
+    for (const { between, state } of links) if (state === "cut") await this.inflict("heal", ...between);
+    for (const { name, state } of sites) {
+      if (state === "frozen") await this.inflict("thaw", name);
+      if (state === "down") await this.inflict("start", name);
+    }
+  }
+
   async down(): Promise<void> {
     await this.run("lab", "down");
   }
 
   async dispose(): Promise<void> {
     await this.down();
-    await rm(this.folder, { recursive: true, force: true });
+    for (const path of [this.folder, `${this.folder}.yaml`]) await rm(path, { recursive: true, force: true });
   }
+}
+
+/** The whole status has hundreds of lines, which would hide other failures in a log. */
+function summaryOf({ sites, stores, answeredBy, events }: LabStatus): string {
+  const states = sites.map(({ name, state, pods }) => ({ name, state, notReady: pods.filter(({ ready }) => !ready) }));
+  return JSON.stringify({ sites: states, stores, answeredBy, events: events.slice(-6) });
 }

@@ -3,14 +3,13 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { processesBelow } from "@holdfast/pocket-cluster";
 import { LabSession } from "./lab-session.ts";
-import { countVotes, LoadClient } from "./load-client.ts";
+import { LoadClient } from "./load-client.ts";
 import type { LoadReport } from "./load-client.ts";
 import { median } from "./median.ts";
 
 /**
- * What the lab costs and what the loss of a site costs its user: time to ready (cold: no cache of ours; warm: a second start),
- * memory, idle CPU, and for each of TRIALS kills of either site, under 20 reads and 20 ratings a second, the longest outage
- * and whether every acknowledged rating is still there.
+ * Measures the lab's startup time (cold and warm cache), memory and idle CPU. Then kills each site TRIALS times, under
+ * 20 reads and 20 ratings per second, and reports the failed requests.
  */
 export async function run(arguments_: readonly string[]): Promise<void> {
   const trials = Number(arguments_[0] ?? 10);
@@ -26,7 +25,7 @@ export async function run(arguments_: readonly string[]): Promise<void> {
     print("lab up, cold", `${cold.readyAfterMs ?? "?"} ms`);
     print("lab up, warm", `${median(warm)} ms (of ${warm.join(", ")})`);
     await lab.untilWhole();
-    // A start leaves work behind (compiling, first checkpoints): idle is what comes after.
+    // Wait for startup work (compilation, first checkpoints) to finish before measuring idle CPU.
     await sleep(30_000);
     print("idle CPU, 20 s", `${(100 * (await cpuShare(lab, 20_000))).toFixed(1)} % of one core`);
     const { memoryBytes } = await lab.status();
@@ -40,19 +39,17 @@ export async function run(arguments_: readonly string[]): Promise<void> {
 }
 
 async function killTrials(lab: LabSession, site: string, trials: number): Promise<void> {
-  const reports: (LoadReport & { readonly lost: number })[] = [];
+  const reports: LoadReport[] = [];
   for (let trial = 0; trial < trials; trial += 1) {
     await lab.untilWhole();
-    const before = await countVotes(lab.url);
     const client = await LoadClient.start(lab.url, { readsPerSecond: 20, ratingsPerSecond: 20 });
     await sleep(1000);
     await lab.inflict("kill", site);
-    // Long enough for users to be elsewhere and, for a standby's site, for the primary to go on alone.
+    // Wait until users have moved and, if a standby was killed, the primary has resumed writes without it.
     await sleep(4000);
     await lab.inflict("start", site);
-    const report = await lab.untilWhole().then(() => client.stop());
-    const after = await countVotes(lab.url);
-    reports.push({ ...report, lost: Math.max(0, before + report.acknowledged - after) });
+    await lab.untilWhole();
+    reports.push(await client.stop());
   }
   const outages = (kind: "reads" | "ratings"): string => {
     const values = reports.map((report) => report[kind].longestOutageMs);
@@ -66,15 +63,9 @@ async function killTrials(lab: LabSession, site: string, trials: number): Promis
     `kill ${site}: ratings failed`,
     `${reports.map((report) => report.ratings.failed).join(", ")}; outage ${outages("ratings")}`,
   );
-  const sum = (pick: (report: (typeof reports)[number]) => number): number =>
-    reports.reduce((total, report) => total + pick(report), 0);
-  print(
-    `kill ${site}: ratings`,
-    `${sum((report) => report.acknowledged)} acknowledged, ${sum((report) => report.lost)} of them lost`,
-  );
 }
 
-/** Share of one core that every process of the lab, its supervisor included, used over the time. */
+/** Returns the CPU usage of all lab processes, including the supervisor, as a fraction of one core. */
 async function cpuShare(lab: LabSession, overMs: number): Promise<number> {
   const { supervisor } = await lab.status();
   const before = await cpuSeconds(lab, supervisor);

@@ -1,12 +1,15 @@
 import { randomUUID } from "node:crypto";
 import { Agent, request } from "node:http";
+import { setTimeout as sleep } from "node:timers/promises";
+
+const TIMEOUT_MS = 120_000;
 
 /** Result of one request. Times are ms on the monotonic clock. */
 export interface RequestRecord {
   readonly kind: "read" | "rating";
   readonly startedAt: number;
   readonly endedAt: number;
-  /** 0 when no answer came. */
+  /** 0 if there was no response. */
   readonly status: number;
   readonly body: string;
   readonly servedBy?: string;
@@ -24,11 +27,11 @@ export interface LoadReport {
 export interface FaultFigures {
   readonly sent: number;
   readonly failed: number;
-  /** From the first failed request's start to the next success's end; the longest such stretch, in ms. */
+  /** Longest time from the start of a failed request to the end of the next successful one. */
   readonly longestOutageMs: number;
 }
 
-/** A client that loads the page and rates an item at a steady pace, whatever the answers are (an open loop). */
+/** An open-loop client: loads the page and rates an item at a fixed rate, regardless of the responses. */
 export class LoadClient {
   readonly #url: URL;
   readonly #agent = new Agent({ keepAlive: true, maxSockets: 64 });
@@ -42,8 +45,7 @@ export class LoadClient {
     options: { readonly readsPerSecond: number; readonly ratingsPerSecond: number },
   ): Promise<LoadClient> {
     const client = new LoadClient(url);
-    const { payload } = (await (await fetch(`${url}/api/items`)).json()) as { payload: { _id: string }[] };
-    client.#items = payload.map((item) => item._id);
+    client.#items = await itemIds(url);
     client.#every(options.readsPerSecond, () => client.#read());
     client.#every(options.ratingsPerSecond, () => client.#rate());
     return client;
@@ -51,6 +53,20 @@ export class LoadClient {
 
   private constructor(url: string) {
     this.#url = new URL(url);
+  }
+
+  /** Resolves when a read and a rating that start after this call have succeeded. */
+  async untilServed(): Promise<void> {
+    const from = performance.now();
+    const succeeded = (kind: RequestRecord["kind"]) =>
+      this.#records.some((record) => record.kind === kind && record.startedAt > from && record.status === 200);
+    while (!succeeded("read") || !succeeded("rating")) {
+      if (performance.now() - from > TIMEOUT_MS) {
+        await this.stop();
+        throw new Error(`reads or ratings still fail after ${TIMEOUT_MS} ms`);
+      }
+      await sleep(20);
+    }
   }
 
   /** Stops sending, waits for pending responses, and returns the results. */
@@ -157,7 +173,18 @@ export function figuresOf(records: readonly RequestRecord[]): FaultFigures {
   };
 }
 
-/** All votes that the leaderboard counts now, at a site's own ingress when the application's `host` is given with its address. */
+/** Returns the IDs of the items that can be rated, as soon as the application can read them. */
+export async function itemIds(url: string): Promise<readonly string[]> {
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  for (;;) {
+    const response = await fetch(`${url}/api/items`, { signal });
+    const text = await response.text();
+    if (response.ok) return (JSON.parse(text) as { payload: { _id: string }[] }).payload.map((item) => item._id);
+    await sleep(250);
+  }
+}
+
+/** Returns the total number of votes on the leaderboard. To query one site, pass its ingress URL and the application's `host`. */
 export function countVotes(url: string, host?: string): Promise<number> {
   return new Promise((resolve, reject) => {
     const asked = request(`${url}/api/items/rated`, { headers: host === undefined ? {} : { host } }, (response) => {

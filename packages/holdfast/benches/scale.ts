@@ -6,8 +6,8 @@ import { fileURLToPath } from "node:url";
 import { generatedFleet } from "../src/core/fault-analysis/testing/generated-fleet.ts";
 
 /**
- * What `check` and `render` take as a person runs them, from 10 to 1,000 sites (or the counts that are named): the time and
- * the largest memory of the whole process, and what it writes. Each runs once: the growth is what counts.
+ * Measures the time, peak memory and output size of the `check` and `render` commands, for 10 to 1,000 sites or the
+ * given counts. Each runs only once, because the purpose is to show how they scale.
  */
 export function run(counts: readonly string[]): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-scale-"));
@@ -47,7 +47,7 @@ function measure(words: readonly string[]): Spent {
     stdio: ["ignore", "ignore", "pipe", "pipe"],
   });
   const seconds = (performance.now() - start) / 1_000;
-  // The generated fleet has findings, so `check` answers 1.
+  // The generated fleet has findings, so `check` exits with 1.
   if (status === null || status > 1) throw new Error(`holdfast ${words.join(" ")} failed: ${stderr}`);
   return { seconds, mebibytes: Number(output[3]) / 1_024 };
 }

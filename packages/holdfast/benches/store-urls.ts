@@ -8,7 +8,7 @@ export interface StoreUrls {
   readonly mongodb?: string;
 }
 
-/** How an application at that site of the lab reaches the ratings example's store, with its own login. */
+/** Returns the application's connection URLs for the ratings store at one site of the lab. */
 export async function storeUrls({ kubeconfig }: { readonly kubeconfig: string }): Promise<StoreUrls> {
   const cluster = await connectKubeconfig(kubeconfig);
   const read = async (kind: string, name: string, part: string) =>
@@ -17,7 +17,7 @@ export async function storeUrls({ kubeconfig }: { readonly kubeconfig: string })
       string
     >;
   try {
-    // Behind a MongoDB gateway, the application's own URL isn't one of PostgreSQL.
+    // A DocumentDB store's `uri` is a MongoDB connection string.
     const {
       uri = "",
       "sql-uri": sqlUri = uri,
@@ -30,7 +30,7 @@ export async function storeUrls({ kubeconfig }: { readonly kubeconfig: string })
       const url = new URL(Buffer.from(encoded, "base64").toString("utf8"));
       // This process isn't a pod, so it can't look up the Service's name.
       url.hostname = (await read("Service", url.hostname, "spec"))["clusterIP"] ?? "";
-      // The certificate has the name, not the address.
+      // The certificate is issued for the name, not the address.
       url.search = new URLSearchParams(
         url.protocol === "mongodb:"
           ? { ...Object.fromEntries(url.searchParams), tlsAllowInvalidHostnames: "true", tlsCAFile: authorityFile }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { SeededRandom } from "../src/simulator/time/seeded-random.ts";
-import { faults } from "./faults.ts";
+import { faults, scaleControllers } from "./faults.ts";
 import type { Fault, FaultSetting } from "./faults.ts";
 import { exampleWith, LabSession } from "./lab-session.ts";
 import { Application } from "./torture/application.ts";
@@ -11,9 +11,9 @@ const NAME_COLUMNS = 64;
 const WHOLE_WITHIN_MS = 180_000;
 
 /**
- * `npm run bench -- torture [--seed N] [--minutes M] [--engine documentdb]`: applications at every site write and read while random faults happen, one or two at a
- * time. At the end a judge looks for acknowledged writes that are gone, transfers that took effect twice, stale reads, and writes by a primary
- * that had a successor. Exits with 1 if there are any. The same seed chooses the same faults; when they meet what, the machine decides.
+ * `npm run bench -- torture [--seed N] [--minutes M] [--engine documentdb]`: injects random faults, one or two at a
+ * time, while clients at every site write and read. Exits with 1 if it finds lost acknowledged writes, duplicate
+ * transfers, stale reads, or a client that doesn't recover. The seed determines the faults, but not their exact timing.
  */
 export async function run(arguments_: readonly string[]): Promise<void> {
   const options = {
@@ -28,40 +28,44 @@ export async function run(arguments_: readonly string[]): Promise<void> {
   });
   try {
     await lab.up();
-    const report = await torture(lab, values.seed, Number(values.minutes) * 60_000, (line) => console.log(line));
-    const { writes, reads, lost, doubled, wrongBalances, staleReads, byOldPrimary, longestLagMs } = report;
-    console.log(
-      `${writes} writes, ${reads} reads; lost ${lost}, doubled ${doubled}, wrong balances ${wrongBalances}, stale reads ${staleReads}`,
-    );
-    if (values.engine === "postgresql")
-      console.log(`written by an old primary ${byOldPrimary}; -ro was at most ${Math.round(longestLagMs)} ms behind`);
-    if (lost + doubled + wrongBalances + byOldPrimary + staleReads > 0) process.exitCode = 1;
+    const report = await torture(lab, values.seed, Number(values.minutes) * 60_000, { print: console.log });
+    const { writes, reads, lost, doubled, staleReads, longestLagMs } = report;
+    console.log(`${writes} writes, ${reads} reads; lost ${lost}, doubled ${doubled}, stale reads ${staleReads}`);
+    if (values.engine === "postgresql") console.log(`-ro was at most ${Math.round(longestLagMs)} ms behind`);
+    if (lost + doubled + staleReads > 0) process.exitCode = 1;
   } finally {
     await lab.dispose();
   }
 }
 
+/** Injects the faults in `first`, and random ones for the remaining time. */
 export async function torture(
   lab: LabSession,
   seed: string,
   lastsMs: number,
-  print: (line: string) => void = () => undefined,
+  { first = [], print }: { readonly first?: readonly Fault[]; readonly print?: (line: string) => void },
 ): Promise<ApplicationReport> {
   const random = new SeededRandom(seed);
   const application = await Application.start(await lab.untilWhole(WHOLE_WITHIN_MS), random.split("application"));
   const possible = faults.filter(({ unavailable, prepare }) => unavailable === undefined && prepare === undefined);
   const endsAt = performance.now() + lastsMs;
   try {
-    while (performance.now() < endsAt) {
-      await sleep(random.between(500, 3000));
-      const chosen = random.chance(0.3) ? [random.pick(possible), random.pick(possible)] : [random.pick(possible)];
-      const name = [...new Set(chosen.map((fault) => fault.name))].join(" + ");
-      const from = performance.now();
-      await inflictAll(lab, chosen, random);
+    for (let round = 0; round < first.length || performance.now() < endsAt; round += 1) {
+      // As in production. A lab starts with one, and some faults return to that.
+      for (const { name, role } of (await lab.status()).sites)
+        if (role === "site") await scaleControllers(lab, name, 2);
       await lab.untilWhole(WHOLE_WITHIN_MS);
-      await application.untilWritten();
+      await sleep(random.between(500, 3000));
+      const picked = random.chance(0.3) ? [random.pick(possible), random.pick(possible)] : [random.pick(possible)];
+      const chosen = round < first.length ? first.slice(round, round + 1) : [...new Set(picked)];
+      const from = performance.now();
+      const name = (await inflictAll(lab, chosen, random)).join(" + ");
+      // Until writes work again, the status may still be from before the fault.
+      await application.untilWorking();
+      await lab.untilWhole(WHOLE_WITHIN_MS);
+      await application.untilWorking();
       const { writes, transfers } = application.longestGapsMs(from);
-      print(
+      print?.(
         `${name.padEnd(NAME_COLUMNS)} no write for ${writes} ms, no transfer for ${transfers} ms, whole after ${Math.round(performance.now() - from)} ms`,
       );
     }
@@ -71,8 +75,8 @@ export async function torture(
   }
 }
 
-/** Two faults begin at different moments, so that the second may meet the recovery from the first. */
-async function inflictAll(lab: LabSession, chosen: readonly Fault[], random: SeededRandom): Promise<void> {
+/** Staggers the faults, so that the second may occur during recovery from the first. Returns their names, with failed ones marked as incomplete. */
+async function inflictAll(lab: LabSession, chosen: readonly Fault[], random: SeededRandom): Promise<string[]> {
   const { stores, sites } = await lab.status();
   const primary = stores[0]?.primary ?? "";
   const setting: FaultSetting = {
@@ -86,13 +90,14 @@ async function inflictAll(lab: LabSession, chosen: readonly Fault[], random: See
     chosen.map(async (fault, index) => {
       await sleep(pauses[index]);
       await fault.inflict(setting);
+      return fault.name;
     }),
   );
-  // One fault can't be made good again while another holds the site: make sure that none is left.
-  for (const { name, state } of (await lab.status()).sites) {
-    if (state === "frozen") await lab.inflict("thaw", name);
-    if (state === "down") await lab.inflict("start", name);
-  }
+  // Overlapping faults can block each other's cleanup.
+  await lab.repair();
   const failure = outcomes.find((outcome) => outcome.status === "rejected");
   if (failure !== undefined && chosen.length === 1) throw failure.reason;
+  return outcomes.map((outcome, index) =>
+    outcome.status === "fulfilled" ? outcome.value : `(${chosen[index]?.name}: incomplete)`,
+  );
 }

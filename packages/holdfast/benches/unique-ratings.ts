@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Agent, request } from "node:http";
 import { idFromKey } from "../../../apps/ratings-api/src/ids.ts";
+import { itemIds } from "./load-client.ts";
 
 export interface WriteReport {
   readonly sent: number;
@@ -27,10 +28,11 @@ export class UniqueRatings {
   readonly #unknown: string[] = [];
   readonly #timer: NodeJS.Timeout;
   #sent = 0;
+  #newestConfirmed = 0;
 
   static async start(url: string, perSecond: number): Promise<UniqueRatings> {
-    const { payload } = (await (await fetch(`${url}/api/items`)).json()) as { payload: { _id: string }[] };
-    return new UniqueRatings(url, payload[0]?._id ?? "", perSecond);
+    const [item = ""] = await itemIds(url);
+    return new UniqueRatings(url, item, perSecond);
   }
 
   private constructor(url: string, item: string, perSecond: number) {
@@ -46,10 +48,11 @@ export class UniqueRatings {
     return this.#acknowledged.length;
   }
 
-  /** Resolves when one more is confirmed than now. */
+  /** Resolves when a rating that was sent after this call is confirmed. Rejects after 2 minutes. */
   async untilNext(): Promise<void> {
-    const before = this.#acknowledged.length;
-    while (this.#acknowledged.length === before) await sleep(5);
+    const before = this.#sent;
+    const signal = AbortSignal.timeout(120_000);
+    while (this.#newestConfirmed <= before) await sleep(5, undefined, { signal });
   }
 
   /** Stops sending, waits for pending requests, and returns the results. */
@@ -71,10 +74,12 @@ export class UniqueRatings {
     const key = randomUUID();
     const id = idFromKey("rating", key);
     this.#sent += 1;
+    const sequence = this.#sent;
     for (let attempt = 1; attempt <= ATTEMPTS; attempt += 1) {
       const status = await this.#post(key);
       if (status === 200) {
         this.#acknowledged.push({ id, at: performance.now() });
+        this.#newestConfirmed = Math.max(this.#newestConfirmed, sequence);
         return;
       }
       if (attempt < ATTEMPTS) await sleep(RETRY_MS * (2 * attempt - 1));
@@ -82,7 +87,7 @@ export class UniqueRatings {
     this.#unknown.push(id);
   }
 
-  /** The status of the answer; 0 when there was none. */
+  /** Posts a rating. Returns the HTTP status, or 0 if there was no response. */
   #post(key: string): Promise<number> {
     const body = JSON.stringify({ userIp: "192.0.2.1", ratings: [{ id: this.#item, rating: 4, ratingId: key }] });
     return new Promise((resolve) => {

@@ -1,14 +1,14 @@
 import { ObjectId, serialize } from "bson";
 import type pg from "pg";
 import { Cursors } from "./cursors.ts";
-import { translateWriteErrors } from "./errors.ts";
+import { throwIfConflict, translateWriteErrors } from "./errors.ts";
 import type { Request } from "./messages.ts";
 import type { Connection, Primary } from "./primary.ts";
 import { Transactions } from "./transactions.ts";
 import { OwnSessions, writeIdOf, writeOnce, type WriteId, type WriteKind } from "./writes.ts";
 
 export interface Query extends pg.QueryConfig {
-  /** Undefined: uses its own transaction. */
+  /** If undefined, the query runs in its own transaction. */
   readonly transaction: WriteId | undefined;
   /** Whether it can be sent again after a failover if the first response was lost. */
   readonly repeatable: boolean;
@@ -81,7 +81,10 @@ export class Backend {
     const answer = row?.answer ?? OK;
     const translated = translateWriteErrors(answer, namespace);
     // As in MongoDB, a failed write ends the transaction.
-    if (translated !== answer) this.transactions.abort(transaction);
+    if (translated !== answer) {
+      this.transactions.abort(transaction);
+      throwIfConflict(translated);
+    }
     return translated;
   }
 }

@@ -5,9 +5,9 @@ export interface Configuration {
   /** Port for probes and metrics. */
   readonly httpPort: number;
   readonly site: string;
-  /** URL of PostgreSQL, which always leads to the primary. */
+  /** PostgreSQL URL that always points to the primary. */
   readonly url: string;
-  /** Connections to the database. */
+  /** Maximum number of database connections. */
   readonly connectionsMax: number;
   readonly clientsMax: number;
   /** How long a command waits while there is no primary. */

@@ -83,6 +83,8 @@ const SQLSTATES: Readonly<Record<string, CodeName>> = {
   "57014": "MaxTimeMSExpired",
 };
 
+const CONFLICTS: readonly CodeName[] = ["WriteConflict", "LockTimeout"];
+
 export type Label = "RetryableWriteError" | "TransientTransactionError" | "UnknownTransactionCommitResult";
 
 /** An error in MongoDB's format. */
@@ -112,9 +114,7 @@ export function describeError({ message, codeName, labels }: CommandError): Docu
 export function translateError(error: pg.DatabaseError, inTransaction: boolean): CommandError {
   const codeName = codeNameOf(error.code ?? "");
   // Another client changed the same document first, or created the same collection: the whole transaction can be repeated.
-  const conflicts =
-    inTransaction &&
-    (codeName === "WriteConflict" || codeName === "LockTimeout" || error.message.startsWith("Unable to create the"));
+  const conflicts = inTransaction && (CONFLICTS.includes(codeName) || error.message.startsWith("Unable to create the"));
   if (conflicts) return new CommandError("WriteConflict", error.message, ["TransientTransactionError"]);
   return new CommandError(codeName, error.message);
 }
@@ -139,9 +139,16 @@ export function translateWriteErrors(answer: Uint8Array, namespace: string): Uin
     const codeName = decodeCode(Number(error.code));
     error.code = new Int32(CODES[codeName]);
     if (codeName !== "DuplicateKey") continue;
-    // Applications look for this text of MongoDB.
+    // Applications match on this MongoDB message.
     const [, index = ""] = /Index '(.*)'/.exec(error.errmsg) ?? [];
     error.errmsg = `E11000 duplicate key error collection: ${namespace} index: ${index}`;
   }
   return serialize(document);
+}
+
+/** Throws if a translated response has a conflict among its `writeErrors`. Drivers retry a transaction only if the whole command fails. */
+export function throwIfConflict(answer: Uint8Array): void {
+  const errors = deserialize(answer)["writeErrors"] as readonly { code: number; errmsg: string }[];
+  const conflict = errors.find(({ code }) => CONFLICTS.some((name) => CODES[name] === code));
+  if (conflict) throw new CommandError("WriteConflict", conflict.errmsg, ["TransientTransactionError"]);
 }

@@ -29,7 +29,7 @@ export interface Request {
   readonly database: string;
   /** 64-bit integers are bigints. */
   readonly command: Document;
-  /** The bytes of the command. */
+  /** The command as raw BSON. */
   readonly bytes: Uint8Array;
   /** Documents sent in addition to the command, concatenated. */
   readonly sequence?: Uint8Array;
@@ -88,7 +88,7 @@ function parseMessage(id: number, message: Buffer): Request {
     if (kind === 0 && body === undefined) body = section;
     // The length, a zero-terminated name, then the documents.
     else if (kind === 1 && sequence === undefined) sequence = section.subarray(section.indexOf(0, 4) + 1);
-    else throw new ProtocolError("a section that can't be there");
+    else throw new ProtocolError("an unexpected section");
     at += 1 + length;
   }
   if (body === undefined) throw new ProtocolError("a message without a command");

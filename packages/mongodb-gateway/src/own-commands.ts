@@ -76,12 +76,13 @@ export const ownCommands: Readonly<
   drop: async ({ request, backend, transaction }) => {
     const { database, command } = request;
     const text = "select documentdb_api.drop_collection($1, $2)";
-    await backend.query({ text, values: [database, command["drop"]], transaction, repeatable: true });
+    // A second attempt could delete documents that other clients have inserted since the first.
+    await backend.query({ text, values: [database, command["drop"]], transaction, repeatable: false });
     return { ns: `${database}.${String(command["drop"])}`, ...OK };
   },
   dropdatabase: async ({ request: { database }, backend, transaction }) => {
     const text = "select documentdb_api.drop_database($1)";
-    await backend.query({ text, values: [database], transaction, repeatable: true });
+    await backend.query({ text, values: [database], transaction, repeatable: false });
     return { dropped: database, ...OK };
   },
   renamecollection: async ({ request, backend, transaction }) => {
@@ -123,13 +124,13 @@ async function createIndexes({ request, backend }: Asked): Promise<Document> {
     text: "select retval::bytea as answer, requests::bytea from documentdb_api.create_indexes_background($1, $2)",
     values: [request.database, request.bytes],
     transaction: undefined,
-    // The same indexes exist already.
+    // Creating an existing index is a no-op, so a retry is safe.
     repeatable: true,
   };
   const [row] = await backend.query<{ answer: Buffer; requests: Buffer | null }>(begun);
   if (row === undefined) return OK;
   const answer = resultOf(row.answer);
-  // All of them exist already.
+  // All indexes already exist.
   if (row.requests === null || deserialize(row.requests)["indexRequest"] === undefined) return answer;
   const look = {
     text: "select retval::bytea as answer, complete from documentdb_api_internal.check_build_index_status($1)",

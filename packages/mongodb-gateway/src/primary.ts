@@ -9,9 +9,13 @@ const LOOK_EVERY_MS = 500;
 const ANSWER_MS = 1_000;
 const PAUSE_MS = { first: 10, last: 100 };
 
-/** Persistent cursors are files on the server, so any connection can continue them. MongoDB also keeps an unused cursor for 10 minutes. */
-const SESSION_OPTIONS =
-  "-c documentdb.useFileBasedPersistedCursors=on -c documentdb.defaultCursorExpiryTimeLimitSeconds=600";
+const SESSION_OPTIONS = [
+  // Persistent cursors are files on the server, so any connection can continue them. MongoDB also keeps an unused cursor for 10 minutes.
+  "-c documentdb.useFileBasedPersistedCursors=on",
+  "-c documentdb.defaultCursorExpiryTimeLimitSeconds=600",
+  // Only a warning shows that no standby has confirmed a commit.
+  "-c client_min_messages=warning",
+].join(" ");
 
 /** There was no primary, or no connection to it, so nothing was sent. */
 class NoConnection extends Error {
@@ -37,8 +41,8 @@ export class Connection extends pg.Client {
     this.on("error", () => undefined);
     // Each command that waits for a connection listens for the end of the first one.
     this.setMaxListeners(0);
-    this.on("notice", ({ message }) => {
-      if (message?.includes("might not have been replicated") === true) this.#unconfirmed += 1;
+    this.on("notice", ({ detail }) => {
+      if (detail?.includes("might not have been replicated") === true) this.#unconfirmed += 1;
     });
   }
 
@@ -56,7 +60,7 @@ export class Connection extends pg.Client {
     return rows;
   }
 
-  /** Shows the server that this client is still there. The next statement reports a broken connection. */
+  /** Keeps the session from timing out. If the connection is broken, the next statement reports it. */
   sendHeartbeat(): void {
     if (this.#running === 0) this.run({ text: "select" }).catch(() => undefined);
   }
@@ -71,7 +75,7 @@ export function isAnswer(error: unknown): error is pg.DatabaseError {
   return error instanceof pg.DatabaseError && error.severity === "ERROR" && error.code !== READ_ONLY;
 }
 
-/** Errors of a former primary: nothing was stored. */
+/** SQLSTATE that a former primary returns for a write. Nothing was stored. */
 const READ_ONLY = "25006";
 
 /** The connections to a server, which are closed together. */
@@ -82,6 +86,7 @@ interface Server {
   /** Connects before all others, to avoid many logins at a new primary, and to check whether the server responds. */
   readonly first: Connection;
   readonly all: ReadonlySet<Connection>;
+  respondedAt: number;
 }
 
 /** A connection for several statements; `release(true)` closes it. */
@@ -136,14 +141,15 @@ export class Primary {
         });
         return { connection, release, result };
       } catch (error) {
-        const isUnsent = error instanceof NoConnection || (error as { code?: unknown }).code === READ_ONLY;
+        const isUnsent =
+          error instanceof NoConnection || (error as { cause?: { code?: unknown } }).cause?.code === READ_ONLY;
         const mayRepeat = isUnsent || (repeatable && error instanceof Unconfirmed);
         if (!mayRepeat || this.#ended.signal.aborted) throw error;
         if (performance.now() + pause > deadline) {
           const { message, cause } = error as Error;
           this.#log.warn(
             { reason: cause instanceof Error ? `${message}: ${cause.message}` : message },
-            "gave up a command",
+            "gave up on a command",
           );
           throw error;
         }
@@ -206,14 +212,14 @@ export class Primary {
       }
       const pool = new pg.Pool({
         ...config,
-        // The server is up, and `first` shows if it goes away. Giving up a slow connection early would add load to a busy server, again and again.
+        // The server is up, and `first` detects if it fails. A short timeout would cause retries that add load to a busy server.
         connectionTimeoutMillis: waitMs,
         max: connectionsMax,
         Client: Member as unknown as new () => pg.ClientBase,
       });
       // An idle connection broke, so the pool removes it.
       pool.on("error", () => undefined);
-      const server = { identity: found.identity, pool, first, all };
+      const server = { identity: found.identity, pool, first, all, respondedAt: performance.now() };
       first.once("end", () => this.#lost(server));
       this.#connectMs = CONNECT_MS.first;
       this.#log.info("connected to the primary");
@@ -240,16 +246,20 @@ export class Primary {
 
   /**
    * A frozen or unreachable server doesn't close its connections. If it doesn't respond, and another server is primary, all commands that wait for
-   * the old one fail and are repeated. A server that is only busy keeps its connections.
+   * the old one fail and are repeated. A server that is only busy keeps its connections, unless it is silent for as long as commands wait.
    */
   async #watch(): Promise<void> {
     const { signal } = this.#ended;
     while (!signal.aborted) {
       await sleep(LOOK_EVERY_MS, undefined, { signal, ref: false }).catch(() => undefined);
       const server = await this.#server?.catch(() => undefined);
-      if (server === undefined || (await responds(server.first))) continue;
+      if (server === undefined || (await responds(server))) continue;
       const next = await this.#connect().catch(() => undefined);
-      if (next === undefined) continue;
+      if (next === undefined) {
+        if (performance.now() - server.respondedAt >= this.#settings.waitMs) this.#lost(server);
+        continue;
+      }
+      server.respondedAt = performance.now();
       if (next.identity === server.identity) leave(next);
       else {
         this.#server = Promise.resolve(next);
@@ -259,7 +269,7 @@ export class Primary {
   }
 }
 
-/** A pool that ends doesn't reject those who wait for a connection. */
+/** Rejects if the primary is lost, because a closing pool doesn't reject pending connection requests. */
 function connectionOf({ pool, first }: Server): Promise<pg.PoolClient> {
   return new Promise((resolve, reject) => {
     const onEnd = (): void => reject(new Error("the connection to the primary was lost"));
@@ -273,11 +283,14 @@ function connectionOf({ pool, first }: Server): Promise<pg.PoolClient> {
 
 const IDENTIFY = `select pg_is_in_recovery() as standby, concat_ws(' ', inet_server_addr(), inet_server_port(), pg_postmaster_start_time()) as identity`;
 
-async function responds(connection: Connection): Promise<boolean> {
-  return await connection.query("select").then(
-    () => true,
-    () => false,
-  );
+async function responds(server: Server): Promise<boolean> {
+  try {
+    await server.first.query("select");
+    server.respondedAt = performance.now();
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function leave({ pool, all }: Server): void {

@@ -66,7 +66,7 @@ export class Gateway {
 
   async #accept(socket: Socket): Promise<void> {
     this.#sockets.set(socket, false);
-    // Errors end the loop below; this listener is for those in between.
+    // Errors end the loop below. This listener catches those that occur outside it.
     socket.on("error", () => undefined);
     const session = new Session(this.#backend);
     let stream = socket;
@@ -97,7 +97,7 @@ export class Gateway {
         this.#sockets.set(socket, true);
         const request = parseRequest(message);
         const answer = await this.#answer(session, request);
-        if (request.wantsReply && !stream.write(encodeReply(request, answer))) await once(stream, "drain");
+        if (request.wantsReply) await send(stream, encodeReply(request, answer));
         this.#sockets.set(socket, false);
         if (this.#closing) return;
       }
@@ -120,6 +120,11 @@ export class Gateway {
       return serialize(describeError(known));
     }
   }
+}
+
+/** Rejects if the client has disconnected. A wait for "drain" would never end then, and the client's transaction would stay open. */
+function send(stream: Socket, reply: Uint8Array): Promise<void> {
+  return new Promise((resolve, reject) => stream.write(reply, (error) => (error ? reject(error) : resolve())));
 }
 
 /**

@@ -29,10 +29,11 @@ export class Session {
   }
 
   async run(request: Request): Promise<Uint8Array> {
-    const { name, nameAsSent } = request;
+    const { name, nameAsSent, command } = request;
     const plan = planOf(name);
     if (plan === undefined) throw new CommandError("CommandNotFound", `no such command: '${nameAsSent}'`);
-    if (this.#login.user === undefined && !BEFORE_LOGIN.has(name))
+    // Any command can begin a transaction, which occupies a connection to the database.
+    if (this.#login.user === undefined && (!BEFORE_LOGIN.has(name) || "autocommit" in command))
       throw new CommandError("Unauthorized", `command ${nameAsSent} requires authentication`);
     try {
       return await this.#perform(request, plan);
@@ -99,7 +100,7 @@ function writesItsResult({ pipeline }: Readonly<Record<string, unknown>>): boole
   return typeof last === "object" && last !== null && ("$out" in last || "$merge" in last);
 }
 
-/** A write with an ID from the driver can be repeated without a second effect. */
+/** The driver can safely retry a write that has an ID. */
 function noPrimary(cause: unknown, { command, name }: Request): CommandError {
   const labels: Label[] = command["txnNumber"] === undefined ? [] : ["RetryableWriteError"];
   if (name === "committransaction") labels.push("UnknownTransactionCommitResult");

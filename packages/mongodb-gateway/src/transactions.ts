@@ -12,8 +12,10 @@ const COMMITTED = serialize({ ok: 1 });
  * locked until TCP gives up.
  */
 const SILENCE_MS = 2_000;
+/** A statement that waits for a lock can't be rolled back, and keeps its transaction's locks and connection. After this time it fails with a conflict. */
+const LOCK_WAIT_MS = 5_000;
 /** Uses a snapshot like MongoDB: changing a document that another client has changed since causes a conflict. */
-const BEGIN = `begin isolation level repeatable read; set local idle_in_transaction_session_timeout = ${SILENCE_MS}`;
+const BEGIN = `begin isolation level repeatable read; set local idle_in_transaction_session_timeout = ${SILENCE_MS}; set local lock_timeout = ${LOCK_WAIT_MS}`;
 
 interface Transaction extends CheckedOut {
   readonly number: bigint;
@@ -39,7 +41,7 @@ export class Transactions {
       const { connection, release } = await this.#primary.runAndKeep((free) => free.run({ text: BEGIN }), {
         repeatable: true,
       });
-      // The client may have given up waiting, and begun another one meanwhile.
+      // The client may have timed out and started another transaction in the meantime.
       rollBack(this.#take(keyOf(id)));
       const endsAt = performance.now() + LIFETIME_MS;
       const timer = setInterval(() => {
@@ -119,7 +121,7 @@ function keyOf({ session }: WriteId): string {
   return Buffer.from(session).toString("hex");
 }
 
-/** Drivers then repeat the whole transaction. */
+/** Returns an error that makes drivers retry the whole transaction. */
 function gone(message: string, cause?: unknown): CommandError {
   return new CommandError("NoSuchTransaction", message, ["TransientTransactionError"], { cause });
 }

@@ -3,7 +3,7 @@ import { serialize } from "bson";
 import { CommandError } from "./errors.ts";
 import type { Connection, Primary } from "./primary.ts";
 
-/** A client's ID of a write, so that repeating it has no second effect. */
+/** The client's ID for a write, which makes retries idempotent. */
 export interface WriteId {
   readonly session: Uint8Array;
   readonly number: bigint;
@@ -22,7 +22,7 @@ interface Write {
 const NOTHING = serialize({});
 
 /**
- * Executes a write unless it was done before, and returns its result; nothing if it was aborted before. The result is stored in the same
+ * Executes a write at most once and returns its result, or undefined if it was aborted. The result is stored in the same
  * transaction, so a failover keeps both or neither. Each call writes, even if it finds the result, because only then does the commit wait until a
  * standby has the first one.
  */

@@ -1,5 +1,5 @@
-// Writes src/api/protobuf/table.generated.ts: which number stands for which field in Kubernetes' protobuf messages. The numbers
-// come from the descriptors that every program built on client-go carries; we take those in a kubectl.
+// Generates src/api/protobuf/table.generated.ts, which maps Kubernetes' protobuf field numbers to names. The numbers
+// come from the descriptors embedded in a kubectl binary.
 //   npx tsx packages/pocket-cluster/scripts/distil-protobuf.ts /usr/bin/kubectl && npx prettier --write packages/pocket-cluster/src/api/protobuf
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import { readFields } from "../src/api/protobuf/wire.ts";
 const [binary = "/usr/bin/kubectl"] = process.argv.slice(2);
 const target = join(import.meta.dirname, "../src/api/protobuf/table.generated.ts");
 
-/** What requests carry besides the stored kinds. */
+/** Request types that aren't stored kinds. */
 const requests = [
   "authentication.v1.SelfSubjectReview",
   "authentication.v1.TokenRequest",
@@ -25,7 +25,7 @@ const requests = [
   "policy.v1.Eviction",
 ];
 
-/** Messages with a JSON form of their own. */
+/** Messages with a custom JSON encoding. */
 const special = new Map([
   ["meta.v1.Time", "time"],
   ["meta.v1.MicroTime", "microTime"],

@@ -59,7 +59,7 @@ const served: Record<string, readonly string[]> = {
   "storage.k8s.io/v1": ["storageclasses"],
   "apiextensions.k8s.io/v1": ["customresourcedefinitions"],
 };
-/** Subresources that the store or the API server answers. */
+/** Subresources that the store or the API server implements. */
 const subresourcesServed = new Set(["status", "scale", "log", "eviction", "finalize", "binding", "token"]);
 
 /** Optional fields that Kubernetes always writes, as null. The transcripts show this; the OpenAPI documents don't. */
@@ -69,7 +69,7 @@ const alwaysWritten = new Set([
   "apiextensions.v1.CustomResourceDefinitionStatus.conditions",
 ]);
 
-/** The text of tables.generated.ts, from a folder like shared/reference/kubernetes-1.34. */
+/** Generates tables.generated.ts from a folder like shared/reference/kubernetes-1.34. */
 export async function distil(source: string): Promise<string> {
   const tables = new Distiller(readSchemas(source));
   const resources = readResources(source).map((each) => tables.resource(each));
@@ -93,7 +93,7 @@ function readSchemas(source: string): ReadonlyMap<string, Schema> {
       components: { schemas: Record<string, Schema> };
     };
     for (const [name, schema] of Object.entries(document.components.schemas)) {
-      // A document of another group may carry a shorter copy of a shared type; the longest is the type's own.
+      // Other groups may include an abridged copy of a shared type, so keep the longest.
       const known = schemas.get(name);
       if (known === undefined || JSON.stringify(known).length < JSON.stringify(schema).length)
         schemas.set(name, schema);
@@ -114,7 +114,7 @@ interface DiscoveryResource {
 }
 type Found = DiscoveryResource & { readonly group: string; readonly version: string };
 
-/** The served resources as the recorded server's aggregated discovery lists them. */
+/** Reads the served resources from the recorded aggregated discovery. */
 function readResources(source: string): Found[] {
   const { exchanges } = JSON.parse(readFileSync(join(source, "transcripts/discovery.json"), "utf8")) as {
     exchanges: { request: { headers?: Record<string, string> }; response: { body: unknown } }[];
@@ -135,7 +135,7 @@ function readResources(source: string): Found[] {
     });
 }
 
-/** "io.k8s.api.core.v1.Container" -> "core.v1.Container": short, and still one name a structure. */
+/** Shortens "io.k8s.api.core.v1.Container" to "core.v1.Container", which is still unique. */
 function shortName(name: string): string {
   return name.replace(/^io\.k8s\.(api|apimachinery\.pkg\.apis|apiextensions-apiserver\.pkg\.apis)\./, "");
 }
@@ -229,7 +229,7 @@ class Distiller {
     return row.is !== undefined && Object.keys(row).length === 1 ? row.is : row;
   }
 
-  /** What a field holds, and how lists and maps merge. */
+  /** Returns a field's type and merge strategy. */
   #content(schema: Schema): FieldRow {
     const atomic = schema["x-kubernetes-map-type"] === "atomic" ? ({ atomic: true } as const) : {};
     if (schema.type === "array" && schema.items !== undefined) {

@@ -47,7 +47,7 @@ async function stop(cluster: PocketCluster, dataDir: string): Promise<void> {
   await dieAtOnce(dataDir, 0);
 }
 
-/** No process of the site outlives it. */
+/** Kills all of the site's processes, then exits. */
 async function dieAtOnce(dataDir: string, exitCode: number): Promise<void> {
   await killProcesses(dataDir, () => true).catch(() => undefined);
   process.exit(exitCode);

@@ -48,14 +48,13 @@ export async function startPocketCluster(
   });
   const tokens = serviceAccountTokens(pki.tokenKey, store, Date.now);
 
-  /** The API answers a moment before the node runs. */
+  /** The API server starts before the node, so the node is set later. */
   const late: { node?: PocketNode } = {};
   const server = await startApiServer({
     store,
     pki,
     addresses: [api.address, externalAddress],
     port: api.port,
-    flushed: () => persistence.flushed(),
     extensions: {
       podLogs: (namespace, pod, request) => {
         if (late.node === undefined) throw new ApiError(503, "ServiceUnavailable", "the node is still starting");
@@ -121,7 +120,6 @@ export async function startPocketCluster(
       // Stop the API server last, because pods use it while they shut down.
       await node.stop(graceMs);
       await server.close();
-      await persistence.flushed();
       await persistence.close();
     },
   };

@@ -73,11 +73,11 @@ export class Agent {
   }
 
   /** Accepts a desired state and stores it on disk before acting on it. Returns a reason if it is refused. */
-  desire(order: DesiredDatabase): string | undefined {
+  desire(request: DesiredDatabase): string | undefined {
     this.#lease.check();
-    const { writable, ...desired } = order;
+    const { writable, ...desired } = request;
     const lease = desired.role === "primary" ? writable : undefined;
-    const refused = reasonToRefuse(order, this.#fencing, { id: this.#lease.clock, nowMs: this.#lease.nowMs });
+    const refused = reasonToRefuse(request, this.#fencing, { id: this.#lease.clock, nowMs: this.#lease.nowMs });
     if (refused !== undefined) return refused;
     if (same(desired, this.#desired) && same(desired, this.#memory.current.desired)) {
       // Only a renewal of the lease. This happens several times a second.
@@ -196,7 +196,7 @@ export class Agent {
     return (this.#desired?.syncStandbys.length ?? 0) > 0;
   }
 
-  /** Stops the loop and shuts the server down regularly, within a time limit. */
+  /** Stops the loop and shuts the server down gracefully, with a timeout. */
   async close(): Promise<void> {
     this.#closing = true;
     this.#ended.abort();
@@ -212,7 +212,7 @@ export class Agent {
     while (!this.#closing) {
       const woken = new Promise<void>((resolve) => (this.#wake = resolve));
       const waitMs = await this.#reconcile(woken).catch((error: unknown) => {
-        // For example, the disk is full. Ending the agent would also end a server that works.
+        // For example, the disk is full. Don't exit, because that would also stop a working server.
         this.#logFailure(messageOf(error));
         return BACK_OFF_MS.last;
       });
@@ -226,7 +226,7 @@ export class Agent {
     const desired = this.#desired;
     const observed = await this.#database.observe(woken);
     this.#lease.check();
-    // The desired state changed during the observation, so the observation may not fit it.
+    // The desired state changed in the meantime, so the observation may be stale.
     if (desired !== this.#desired) return 0;
     const step = plan(desired, observed);
     if (step.kind === "settled" && desired !== undefined && this.#database.doCommitsWait(desired)) {
@@ -293,7 +293,7 @@ function same(a: DesiredDatabase, b: DesiredDatabase | undefined): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** Limits the time to wait, so that the agent responds even if the server or the disk hangs. */
+/** Applies a timeout, so that the agent responds even if the server or the disk hangs. */
 async function soon<T>(answer: Promise<T>): Promise<T | undefined> {
   const late = new AbortController();
   const nothing = sleep(ANSWER_WITHIN_MS, undefined, { signal: late.signal, ref: false }).catch(() => undefined);

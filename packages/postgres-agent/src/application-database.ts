@@ -27,8 +27,10 @@ export async function prepareApplicationDatabase(client: Client, config: AgentCo
 
   const inside = await connect({ ...ownLogin(config), database });
   try {
+    // The owner may have dropped it.
+    if (options.extensions.length > 0) await run(inside, "create schema if not exists public");
     for (const extension of options.extensions)
-      await run(inside, `create extension if not exists ${escapeIdentifier(extension)}`);
+      await run(inside, `create extension if not exists ${escapeIdentifier(extension)} schema public`);
     if (options.documentdb === true) await prepareDocumentdb((text) => run(inside, text), owner);
     if (major >= 17) await guardCommits(inside);
   } finally {
@@ -38,23 +40,29 @@ export async function prepareApplicationDatabase(client: Client, config: AgentCo
 
 /**
  * Creates a login trigger that resets `synchronous_commit`. If that is `off` or `local`, a failover loses acknowledged writes. The owner of a role or
- * database may set it, and PostgreSQL can't forbid that. `SET` within a session still works.
+ * database may set it, and PostgreSQL can't forbid that. The same applies to `client_min_messages`, which can hide the warning about an
+ * unreplicated commit. `SET` within a session still works.
  */
 async function guardCommits(client: Client): Promise<void> {
-  const { rowCount } = await client.query("select from pg_event_trigger where evtname = 'holdfast_guard_commits'");
-  if (rowCount !== 0) return;
   await run(
     client,
     `begin;
     create schema if not exists holdfast;
-    create or replace function holdfast.guard_commits() returns event_trigger language plpgsql as $$
+    create or replace function holdfast.guard_commits() returns event_trigger language plpgsql set search_path = pg_catalog as $$
       begin
         if session_user <> '${SUPERUSER}' and current_setting('synchronous_commit') not in ('on', 'remote_apply') then
           perform set_config('synchronous_commit', 'on', false);
         end if;
+        if current_setting('client_min_messages') = 'error' then
+          perform set_config('client_min_messages', 'warning', false);
+        end if;
       end $$;
-    create event trigger holdfast_guard_commits on login execute function holdfast.guard_commits();
-    alter event trigger holdfast_guard_commits enable always;
+    do $$ begin
+      if not exists (select from pg_event_trigger where evtname = 'holdfast_guard_commits') then
+        create event trigger holdfast_guard_commits on login execute function holdfast.guard_commits();
+        alter event trigger holdfast_guard_commits enable always;
+      end if;
+    end $$;
     commit`,
   );
 }

@@ -121,7 +121,7 @@ export async function copyNative(bin: string, config: Folders): Promise<string> 
   const cache = config.nativeFolder ?? join(tmpdir(), `holdfast-postgres-${uid}`);
   await mkdir(cache, { recursive: true, mode: 0o755 });
   const { uid: owner, mode } = await lstat(cache);
-  // A folder that someone else can write to could hold someone else's programs.
+  // If another user can write to the folder, they could replace the binaries.
   if (owner !== uid || (mode & 0o022) !== 0)
     throw new Error(`${cache} belongs to another user or is writable by others`);
 

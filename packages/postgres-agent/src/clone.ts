@@ -26,7 +26,7 @@ export class CloneFailed extends Error {}
 
 /**
  * Copies the upstream's database over the network, marks the copy for recovery and replaces the old data with it. The old data is kept until the copy is
- * complete, unless it is worthless and there is no space for both. An interrupted copy starts again from the beginning.
+ * complete, unless it is disposable and there is no space for both. An interrupted copy starts again from the beginning.
  */
 export async function clone(
   { config, data, volume }: { config: AgentConfig; data: DataFolder; volume: Volume },
@@ -92,14 +92,14 @@ export async function copyWithWal(
   });
 }
 
-/** Throws if the copy can't succeed. Deletes the old data if it is worthless and in the way. */
+/** Throws if the copy won't fit. Deletes the old data if it is disposable and the space is needed. */
 async function makeRoom(data: DataFolder, volume: Volume, source: SourceSize, keepsOld: boolean): Promise<void> {
   const space = await volume.lookNow();
   if (space === undefined) return;
   const oldBytes = keepsOld || !data.hasData ? 0 : await folderBytes(data.path);
   const missing = whatIsMissing(source, { ...space, freeBytes: space.freeBytes + oldBytes });
   if (missing !== undefined) {
-    const kept = keepsOld ? "; the data that is here is kept, because no other server has all of it" : "";
+    const kept = keepsOld ? "; the local data is kept, because no other server has all of it" : "";
     throw new Error(`${missing}${kept}`);
   }
   if (whatIsMissing(source, space) !== undefined) await data.discard();

@@ -20,7 +20,7 @@ export async function askCluster<T>(
   const { status, text } = await exchange(environment, method, path, body);
   if (status === 404) return undefined;
   if (status !== 200) throw new Error(`the API server returned ${status}: ${text}`);
-  // Not in the event handler below, where an error would end the process.
+  // Parse here, because an error in the event handler below would crash the process.
   return JSON.parse(text) as T;
 }
 
@@ -44,7 +44,7 @@ function exchange(
         headers: {
           authorization: `Bearer ${readFileSync(join(account, "token"), "utf8").trim()}`,
           accept: "application/json",
-          // Node adds no length to the body of a DELETE request, and the server would take it for the next request.
+          // Node sets no Content-Length for a DELETE, so the server would parse the body as the next request.
           ...(text && { "content-type": type, "content-length": Buffer.byteLength(text) }),
         },
         signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),

@@ -36,14 +36,14 @@ describe("parseConfig", () => {
     [{ PGPORT: "0" }, "PGPORT is not a port: 0"],
     [{ NODE_NAME: "Seattle" }, "NODE_NAME is not a DNS label: Seattle"],
     [{ LISTEN_ADDRESS: "localhost" }, "LISTEN_ADDRESS is not an IP address: localhost"],
-    [{ OWNER: "postgres" }, "OWNER is a role that the agent keeps for itself: postgres"],
-    [{ DATABASE: `x"; drop` }, `DATABASE is not a name of PostgreSQL: x"; drop`],
-    [{ DATABASE_OPTIONS: "lots" }, "DATABASE_OPTIONS is not what holdfast renders"],
+    [{ OWNER: "postgres" }, "OWNER is a reserved role: postgres"],
+    [{ DATABASE: `x"; drop` }, `DATABASE is not a valid PostgreSQL identifier: x"; drop`],
+    [{ DATABASE_OPTIONS: "lots" }, "DATABASE_OPTIONS has an invalid format"],
     [{ TEMPLATE_CACHE_DIR: "cache" }, "TEMPLATE_CACHE_DIR is not an absolute path: cache"],
     [{ TLS_MODE: "off" }, "TLS_MODE is not require, prefer, allow: off"],
     [{ TLS_KEY: makeTlsFiles().key }, "the server's certificate belongs to another key"],
-    [{ TLS_KEY: "hunter2" }, "the server's certificate, its key or the certificate authority is not in PEM"],
-    [{ OWNER_PASSWORD: "pässword" }, "the password of the owner has other than printable ASCII characters"],
+    [{ TLS_KEY: "hunter2" }, "the server's certificate, its key or the certificate authority is not in PEM format"],
+    [{ OWNER_PASSWORD: "pässword" }, "the password of the owner must contain only printable ASCII characters"],
   ])("rejects %j", (change, problem) => {
     expect(parseConfig({ ...environment, ...change })).toEqual({ ok: false, problems: [problem] });
   });

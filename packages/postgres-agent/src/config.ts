@@ -89,12 +89,11 @@ export function parseConfig(environment: Environment): ParsedConfig {
   if (tlsProblem !== undefined) problems.push(tlsProblem);
 
   const options = parseOptions(environment["DATABASE_OPTIONS"]);
-  if (options === undefined) problems.push("DATABASE_OPTIONS is not what holdfast renders");
+  if (options === undefined) problems.push("DATABASE_OPTIONS has an invalid format");
 
   const identifier = /^[a-z_][a-z0-9_-]{0,62}$/;
-  const owner = matching("OWNER", required("OWNER"), identifier, "a name of PostgreSQL");
-  if (owner === SUPERUSER || owner === REPLICATOR)
-    problems.push(`OWNER is a role that the agent keeps for itself: ${owner}`);
+  const owner = matching("OWNER", required("OWNER"), identifier, "a valid PostgreSQL identifier");
+  if (owner === SUPERUSER || owner === REPLICATOR) problems.push(`OWNER is a reserved role: ${owner}`);
   const binariesFolder = folder("POSTGRES_BIN_DIR");
   const templateFolder = folder("TEMPLATE_CACHE_DIR");
   const nativeFolder = folder("NATIVE_CACHE_DIR");
@@ -104,7 +103,7 @@ export function parseConfig(environment: Environment): ParsedConfig {
     listenAddress: matching("LISTEN_ADDRESS", required("LISTEN_ADDRESS"), /^[0-9a-fA-F.:]+$/, "an IP address"),
     postgresPort: port("PGPORT", 5432),
     agentPort: port("AGENT_PORT", 8432),
-    database: matching("DATABASE", required("DATABASE"), identifier, "a name of PostgreSQL"),
+    database: matching("DATABASE", required("DATABASE"), identifier, "a valid PostgreSQL identifier"),
     owner,
     passwords: {
       owner: required("OWNER_PASSWORD"),
@@ -128,7 +127,7 @@ export function parseConfig(environment: Environment): ParsedConfig {
   for (const [name, value] of Object.entries<string>({ ...config.passwords })) {
     // Other characters need normalization (SASLprep, RFC 4013), and every client would have to do it in exactly the same way.
     if (!/^[\x20-\x7e]*$/.test(value))
-      problems.push(`the password of the ${name} has other than printable ASCII characters`);
+      problems.push(`the password of the ${name} must contain only printable ASCII characters`);
   }
   return problems.length === 0 ? { ok: true, config } : { ok: false, problems };
 }

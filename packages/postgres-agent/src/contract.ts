@@ -54,7 +54,7 @@ export interface DatabaseState {
   readonly clock: { readonly id: string; readonly nowMs: number };
   /** Free space on the data volume. Absent if the system doesn't report it. */
   readonly freeBytes?: number;
-  /** True after a regular shutdown of the pod. Its server has stopped, and its standbys have received all WAL. */
+  /** True after a graceful shutdown of the pod. Its server has stopped, and its standbys have received all WAL. */
   readonly leaving?: boolean;
   /** True while restored data replaces the data of this primary. If another site took over, it would undo the restore. */
   readonly restoring?: boolean;

@@ -132,7 +132,11 @@ export class DataFolder {
 
   /** Writes all files that the agent manages. Without an upstream there is no password file, so the server can't connect to one. */
   async writeSettings(settings: ServerSettings): Promise<void> {
-    const write = (name: string, text: string): void => writeDurably(join(this.path, name), text, this.#runAs.owner);
+    const write = (name: string, text: string): void => {
+      const path = join(this.path, name);
+      // Skip unchanged files, because each flush delays a failover.
+      if (!existsSync(path) || readFileSync(path, "utf8") !== text) writeDurably(path, text, this.#runAs.owner);
+    };
     if (settings.following.kind === "nobody") await rm(join(this.path, FILES.replicationPassword), { force: true });
     else this.#writePassword();
     const { tls } = this.#config;

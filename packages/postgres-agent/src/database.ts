@@ -84,7 +84,10 @@ export class Database {
   }
 
   get admitsApplication(): boolean {
-    return admitsApplication(this.#desired, this.follower.servesReads);
+    const { position, replayPosition, receiving } = this.view.last ?? {};
+    const hasReplayedAll = receiving === false && position !== undefined && position === replayPosition;
+    const isReplaying = !hasReplayedAll && this.server.markedForRecovery;
+    return admitsApplication(this.#desired, { servesReads: this.follower.servesReads, isReplaying });
   }
 
   /** Cleans up after the previous agent. Then watches the volume and the server until `ended`. */
@@ -138,7 +141,7 @@ export class Database {
     return isLost ? (await findReplacement(this.#config))?.upstream : undefined;
   }
 
-  /** Looks for restored data that is to replace the data of this primary. */
+  /** Checks for a pending in-place restore of this primary. */
   async lookForRestore(): Promise<void> {
     const isPrimary = (): boolean => this.#desired?.role === "primary";
     if (!(await this.inPlace.look(() => this.view.session(), isPrimary))) return;
@@ -156,7 +159,7 @@ export class Database {
     return role !== "primary" || syncStandbys.length === 0 || this.#commitWaits.confirm(ownLogin(this.#config));
   }
 
-  /** Records what the standbys have. Returns false while one that commits wait for is catching up. */
+  /** Records the standbys' progress. Returns false while a synchronous standby is catching up. */
   watchCopies({ role, syncStandbys }: DesiredDatabase): boolean {
     const { last } = this.view;
     if (role !== "primary" || last === undefined) return true;
@@ -282,7 +285,7 @@ export class Database {
       signal.throwIfAborted();
       if (this.#data.inEffect(settings, (await this.view.look(0))?.settingsRevision ?? "")) return;
     }
-    throw new Error("the server doesn't apply its new settings");
+    throw new Error("the server didn't apply its new settings");
   }
 
   async #examineUpstream(signal: AbortSignal): Promise<void> {
@@ -306,7 +309,7 @@ export class Database {
       const snapshot = await this.view.look(0);
       this.#throwIfCanceled(signal);
       if (snapshot?.inRecovery === false) break;
-      if (performance.now() - began > PROMOTE_WITHIN_MS) throw new Error("the server doesn't finish recovery");
+      if (performance.now() - began > PROMOTE_WITHIN_MS) throw new Error("the server didn't finish recovery in time");
       await sleep(10);
     }
     this.#log.info({ ms: Math.round(performance.now() - began) }, "promoted the server");

@@ -12,13 +12,13 @@ export function parseDesired(body: unknown): ParsedDesired {
   if (!isRecord(body)) return { ok: false, problems: ["the body is not a JSON object"] };
   const problems = Object.keys(body)
     .filter((key) => !KEYS.has(key))
-    .map((key) => `${key} is not known`);
+    .map((key) => `${key} is not a known field`);
 
   const { role, term, revision, initialize } = body;
   if (role !== "primary" && role !== "standby" && role !== "fenced")
     problems.push("role is not primary, standby or fenced");
-  if (!isCount(term)) problems.push("term is not a whole number from 0");
-  if (revision !== undefined && !isCount(revision)) problems.push("revision is not a whole number from 0");
+  if (!isCount(term)) problems.push("term is not a non-negative integer");
+  if (revision !== undefined && !isCount(revision)) problems.push("revision is not a non-negative integer");
   if (initialize !== undefined && typeof initialize !== "boolean") problems.push("initialize is not true or false");
   const syncStandbys = parseNames(body, "syncStandbys", problems);
   const standbys = parseNames(body, "standbys", problems);

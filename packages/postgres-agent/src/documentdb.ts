@@ -30,8 +30,8 @@ export function documentdbSettings(database: string, port: number): Readonly<Rec
 }
 
 /**
- * The extension creates collections as the user who asked for them, and indexes as a superuser, both without a password. Only the server's own account
- * reaches the socket, and that account has all the data anyway.
+ * The extension creates collections as the requesting user, and indexes as a superuser, both without a password. Only the server's own account
+ * can access the socket, and that account can read all data anyway.
  */
 export function documentdbAccess({ database }: AgentConfig, admitsApplication: boolean): string {
   return `local  "${database}"  all  ${admitsApplication ? "trust" : "reject"}`;
@@ -44,8 +44,10 @@ export async function makeSocketFolder(data: string, owner: Owner | undefined): 
 /** Creates the extension and the gateway's functions in the application's database. Idempotent. */
 export async function prepareDocumentdb(run: (text: string) => Promise<unknown>, owner: string): Promise<void> {
   const role = escapeIdentifier(owner);
-  await run("create extension if not exists documentdb cascade");
+  await run("create extension if not exists documentdb schema public cascade");
   await run(`begin;
+    -- Scheduled jobs run as this user. Pin its search_path, so that the database's owner can't shadow pg_catalog.
+    alter role current_user set search_path = public;
     grant documentdb_admin_role to ${role};
     create schema if not exists holdfast;
     create table if not exists holdfast.mongodb_writes (

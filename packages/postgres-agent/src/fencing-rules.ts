@@ -28,8 +28,8 @@ export interface AgentClock {
 const TERM_STEP_MAX = 10_000;
 
 /** Returns why a request must be refused, or undefined if it is valid. */
-export function reasonToRefuse(order: DesiredDatabase, memory: FencingState, clock: AgentClock): string | undefined {
-  const { role, term, revision = 0, writable } = order;
+export function reasonToRefuse(request: DesiredDatabase, memory: FencingState, clock: AgentClock): string | undefined {
+  const { role, term, revision = 0, writable } = request;
   if (term < memory.term) return `term ${term} is outdated: the latest is ${memory.term}`;
   if (term > Math.max(memory.term, 0) + TERM_STEP_MAX)
     return `term ${term} can't follow term ${memory.term}: check the register`;
@@ -50,6 +50,6 @@ export function nextFencingState({ role, term, revision = 0 }: DesiredDatabase, 
 }
 
 /** Returns the role without a valid lease, after a restart or an expiry. A primary becomes fenced, because another site may be primary by now. */
-export function withoutLease<T extends Pick<DesiredDatabase, "role">>(order: T): T {
-  return order.role === "primary" ? { ...order, role: "fenced" } : order;
+export function withoutLease<T extends Pick<DesiredDatabase, "role">>(request: T): T {
+  return request.role === "primary" ? { ...request, role: "fenced" } : request;
 }

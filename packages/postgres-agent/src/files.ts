@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { chownSync, closeSync, fsyncSync, lchownSync, openSync, renameSync, writeSync } from "node:fs";
+import { chownSync, closeSync, fsyncSync, lchownSync, openSync, renameSync, writeFileSync } from "node:fs";
 import { lstat, mkdir, open, readdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -18,7 +18,7 @@ export function writeDurably(path: string, text: string, owner?: Owner): void {
   const next = `${path}.next`;
   const file = openSync(next, "w", 0o600);
   try {
-    writeSync(file, text);
+    writeFileSync(file, text);
     fsyncSync(file);
   } finally {
     closeSync(file);

@@ -11,7 +11,7 @@ import { ensureOwnSlot, examineOwn, examineUpstream, resolveUpstream, withUpstre
 import type { WriteCopies } from "./write-copies.ts";
 
 const NOT_STREAMING_MS = 5_000;
-/** After this time the service for writes points to the new primary, no longer to the old one. */
+/** Time for the write Service to switch to the new primary. */
 const READERS_AFTER_MS = 2_000;
 const REWOUND_STARTS_MAX = 4;
 const NOT_EXAMINED = { kind: "unknown", reason: "the upstream was not examined yet" } as const;
@@ -74,7 +74,7 @@ export class Follower {
   /** `position`: end of the local WAL, which the server has replayed. */
   async examine(upstream: Upstream, position: Lsn, signal: AbortSignal): Promise<void> {
     const { config, data, memory, log } = this.#parts;
-    // The rewound data has proved to be good.
+    // The server has recovered from the rewound data, so it is valid.
     if (data.isRewound) data.markForRecovery();
     this.#rewoundStarts = 0;
     const own = (this.#own = await examineOwn(ownLogin(config), position, memory.current.promotionUnrecorded));

@@ -5,10 +5,10 @@ import { close, connect, type Login } from "./session.ts";
 
 const EVERY_MS = 1_000;
 /**
- * Consecutive failures until a server counts as hung. Each connection has a timeout of two seconds, so this takes about ten seconds. It is a count, not a
+ * Consecutive failures until a server counts as hung. Each connection has a timeout of five seconds, so this takes about ten seconds. It is a count, not a
  * duration, because after a freeze of the whole machine a healthy server would exceed any duration.
  */
-export const FAILURES_MAX = 4;
+export const FAILURES_MAX = 2;
 export const DISK_TICKS_MAX = 10;
 
 export interface HealthChecks {
@@ -23,19 +23,19 @@ export interface HealthChecks {
  * respond, but new clients can't connect. If the disk hangs, queries that need no disk still respond.
  */
 export class HangDetector {
-  readonly #looks: HealthChecks;
+  readonly #checks: HealthChecks;
   #failures = 0;
   #writing: Promise<void> | undefined;
   #ticks = 0;
 
-  constructor(looks: HealthChecks) {
-    this.#looks = looks;
+  constructor(checks: HealthChecks) {
+    this.#checks = checks;
   }
 
   /** Returns why the server counts as hung, or undefined. Call it regularly while the server runs. */
   async look(): Promise<string | undefined> {
     // Only one write at a time, because each blocks one of Node's few threads.
-    this.#writing ??= this.#looks
+    this.#writing ??= this.#checks
       .write()
       .catch(() => undefined)
       .finally(() => {
@@ -43,7 +43,7 @@ export class HangDetector {
         this.#ticks = 0;
       });
     this.#ticks += 1;
-    this.#failures = (await this.#looks.connect()) ? 0 : this.#failures + 1;
+    this.#failures = (await this.#checks.connect()) ? 0 : this.#failures + 1;
     if (this.#ticks >= DISK_TICKS_MAX) return "its disk doesn't respond";
     if (this.#failures >= FAILURES_MAX) return "it accepts no connections";
     return undefined;
@@ -81,15 +81,15 @@ export function healthChecks(login: () => Login, dataFolder: string): HealthChec
 
 /** Checks the server while `isUp` returns true, and calls `onHung` whenever it hangs. */
 export async function watchForHangs(
-  looks: HealthChecks,
+  checks: HealthChecks,
   isUp: () => boolean,
   onHung: (why: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const signs = new HangDetector(looks);
+  const detector = new HangDetector(checks);
   while (!signal.aborted) {
-    const why = isUp() ? await signs.look() : undefined;
-    if (!isUp()) signs.forget();
+    const why = isUp() ? await detector.look() : undefined;
+    if (!isUp()) detector.forget();
     else if (why !== undefined) onHung(why);
     await sleep(EVERY_MS, undefined, { signal, ref: false }).catch(() => undefined);
   }

@@ -4,7 +4,7 @@ import { createServer, type Server } from "node:https";
 import type { DatabaseState, DesiredDatabase } from "./contract.ts";
 import { parseDesired } from "./desired.ts";
 
-/** The agent, as the API uses it. */
+/** The agent operations that the API calls. */
 export interface AgentApi {
   state(): Promise<DatabaseState>;
   ready(): Promise<boolean>;
@@ -30,7 +30,7 @@ export function createApi(
     )
       .catch((error: unknown): Answer => {
         onFailure(error);
-        return [500, problem("the agent failed to answer")];
+        return [500, problem("internal error in the agent")];
       })
       .then(([status, body]) => send(response, status, body))
       .catch(onFailure);

@@ -51,6 +51,6 @@ async function initdb(runAs: RunAs, folder: string, signal: AbortSignal): Promis
   // Sorting must not depend on the machine's C library, or an index could be invalid at another site.
   const locale = runAs.binaries.major >= 17 ? ["--locale-provider=builtin", "--builtin-locale=C.UTF-8"] : [];
   const how = ["--username", SUPERUSER, "--auth=trust", "--encoding=UTF8", "--locale=C", ...locale, "--data-checksums"];
-  // Access is closed by our own pg_hba.conf before the server first listens.
+  // Our own pg_hba.conf restricts access before the server first listens.
   await runProgram(runAs, "initdb", [...how, "--no-sync", "--no-instructions", "-D", folder], { cwd: folder, signal });
 }

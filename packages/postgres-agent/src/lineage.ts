@@ -66,12 +66,14 @@ export function compareLineage(own: OwnData, upstream: UpstreamData): LineageRes
     own.systemIdentifier === upstream.systemIdentifier &&
     (ownBeginning === undefined || ownBeginning === upstream.promotions[0]);
   if (!sameDatabase && own.replaced?.some((id) => upstream.replaced?.includes(id)))
-    return { ...clone("the restore was repeated while this site was away"), keepsOld: true };
+    return { ...clone("the restore was repeated while this site was offline"), keepsOld: true };
   // The upstream may have lost its disk and started with an empty database. Then this is the last copy, so only an operator may delete it.
   if (!sameDatabase)
-    return refuse("the upstream holds another database: empty this standby's folder by hand if that is meant");
+    return refuse(
+      "the upstream holds another database: if that is intended, empty this standby's data folder manually",
+    );
 
-  if (own.promotionUnrecorded) return clone("this server was promoted and did not come to record it");
+  if (own.promotionUnrecorded) return clone("this server was promoted, but the promotion wasn't recorded");
   const lastPromotion = own.promotions.at(-1);
   if (lastPromotion !== undefined && !upstream.promotions.includes(lastPromotion)) {
     return clone("this server was promoted in a term that the upstream does not know");
@@ -84,7 +86,7 @@ export function compareLineage(own: OwnData, upstream: UpstreamData): LineageRes
     return { ...clone("this server has writes that the upstream does not have"), ...(canRewind && { forkedAt: end }) };
   }
   if (own.position / BigInt(upstream.walSegmentBytes) < upstream.oldestSegment) {
-    return { ...clone("the upstream no longer keeps the changes since this server was away"), diverged: false };
+    return { ...clone("the upstream has removed WAL that this server needs"), diverged: false };
   }
   return { kind: "follow" };
 }

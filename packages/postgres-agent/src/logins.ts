@@ -40,7 +40,7 @@ export async function ensureLogins(client: Client, config: AgentConfig): Promise
     await ensureFurtherRole(client, `${owner}_${name}`, roleLogins(config, name), replication);
 }
 
-/** Returns the logins of a role from the fleet file. They alternate with those of the owner, whose names they begin with. */
+/** Returns the logins of a role from the fleet file. They rotate with the owner's logins, and use those names as a prefix. */
 function roleLogins(
   { owner, login = owner, others, rolePasswords = {} }: AgentConfig,
   name: string,

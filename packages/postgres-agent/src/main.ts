@@ -32,7 +32,7 @@ async function main(): Promise<void> {
   }
   const parsed = followSecrets(process.env);
   if (!parsed.ok) {
-    log.fatal({ problems: parsed.problems }, "the configuration is not complete");
+    log.fatal({ problems: parsed.problems }, "invalid configuration");
     process.exitCode = 2;
     return;
   }
@@ -68,7 +68,7 @@ async function main(): Promise<void> {
       postgresql: runAs.binaries.version,
       binaries: runAs.binaries.folder,
     },
-    "the agent listens",
+    "the agent is listening",
   );
 
   const end = (): void => {

@@ -15,7 +15,7 @@ export interface Memory extends FencingState {
   readonly newestWrites: NewestWrites;
 }
 
-/** Keeps the memory, and writes each change to disk before it takes effect. */
+/** Holds the persistent state, and writes each change to disk before it takes effect. */
 export class MemoryFile {
   readonly #dataFolder: string;
   #current: Memory;

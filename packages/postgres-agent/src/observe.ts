@@ -57,7 +57,7 @@ const OF_THE_APPLICATION = `backend_type in ('client backend', 'walsender') and 
 
 const QUERY = `
 with activity as materialized (select backend_type, wait_event, usename, pid, application_name,
-    (extract(epoch from clock_timestamp() - xact_start) * 1000)::int as open_ms from pg_stat_activity)
+    (extract(epoch from clock_timestamp() - xact_start) * 1000)::bigint as open_ms from pg_stat_activity)
 select recovering as in_recovery,
   current_setting('holdfast.revision', true) as revision,
   (select system_identifier::text from pg_control_system()) as system_identifier,

@@ -16,7 +16,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 it("deletes the service's EndpointSlice if it names this server, and only in the version that it read", async () => {
   const metadata = { uid: "u-1", resourceVersion: "7" };
   let endpoints: readonly object[] = [{ addresses: ["10.0.0.1"] }];
-  const requests = await withdrawFrom((method) => {
+  const requests = await withdrawFrom(3, (method) => {
     if (method === "DELETE") endpoints = [];
     return JSON.stringify({ metadata, endpoints });
   });
@@ -26,11 +26,14 @@ it("deletes the service's EndpointSlice if it names this server, and only in the
 
 it("tries again if the answer isn't JSON", async () => {
   const answers = ["<html>a proxy's page</html>", JSON.stringify({ endpoints: [] })];
-  expect(await withdrawFrom(() => answers.shift() ?? "")).toEqual(["GET ", "GET "]);
+  expect(await withdrawFrom(2, () => answers.shift() ?? "")).toEqual(["GET ", "GET "]);
 });
 
 /** Withdraws the endpoints of 10.0.0.1 at an API server that gives these answers. Returns the requests that it received. */
-async function withdrawFrom(answer: (method: string | undefined) => string): Promise<readonly string[]> {
+async function withdrawFrom(
+  requestCount: number,
+  answer: (method: string | undefined) => string,
+): Promise<readonly string[]> {
   const tls = makeTlsFiles(["127.0.0.1"]);
   const account = join(root, "var/run/secrets/kubernetes.io/serviceaccount");
   mkdirSync(account, { recursive: true });
@@ -51,6 +54,7 @@ async function withdrawFrom(answer: (method: string | undefined) => string): Pro
     KUBERNETES_SERVICE_PORT: String((api.address() as AddressInfo).port),
   };
   await ownEndpoints(environment, "10.0.0.1", createLog("")).withdraw();
+  await expect.poll(() => requests).toHaveLength(requestCount);
   api.close();
   return requests;
 }

@@ -9,7 +9,7 @@ import type { Log } from "./log.ts";
 export interface OwnEndpoints {
   /** Resolves when the service no longer points to this server, or after one second. In the latter case it keeps retrying in the background. */
   withdraw(): Promise<void>;
-  /** Stops removing the endpoints, because the server is to be primary again. The controller writes them. */
+  /** Stops removing the endpoints when the server becomes primary again. The controller recreates them. */
   allow(): void;
 }
 

@@ -17,7 +17,7 @@ export interface Observed {
   readonly uninvited: boolean;
   /** True if restored data is available to replace lost data (replacement.ts). */
   readonly replaceable: boolean;
-  /** True if restored data is to replace the data of this primary. */
+  /** True if an in-place restore of this primary is pending. */
   readonly restoresInPlace?: boolean;
   /** Whether this server can follow the desired upstream (lineage.ts). */
   readonly upstream: { readonly kind: "unknown" | "follow" | "clone" | "refuse"; readonly reason: string };
@@ -59,11 +59,11 @@ function planPrimary(desired: DesiredDatabase, observed: Observed): Step {
   if (!observed.hasData) {
     if (observed.server !== "stopped") return { kind: "stop", reason: "its data is gone" };
     if (desired.initialize ?? desired.term <= 1) return { kind: "initialize" };
-    return planLost(observed, `the folder is empty though this is term ${desired.term}: data was lost here`);
+    return planLost(observed, `the data folder is empty in term ${desired.term}: data was lost at this site`);
   }
   if (observed.server === "stopped") return { kind: "start" };
   if (observed.server === "starting") return waitForAnswer;
-  // Before the promotion, so that the very first commit waits for the standbys.
+  // Configure before promoting, so that the very first commit waits for the standbys.
   if (!observed.settingsInEffect) return { kind: "configure" };
   if (observed.inRecovery) return { kind: "promote" };
   if (!observed.prepared) return { kind: "prepare" };
@@ -90,7 +90,7 @@ function planFenced(observed: Observed): Step {
   if (observed.server === "stopped") return { kind: "start" };
   if (observed.server === "starting") return waitForAnswer;
   if (!observed.settingsInEffect) return { kind: "configure" };
-  // After the new settings are in effect, which prevent new sessions.
+  // End sessions only after the new settings are in effect, so that clients can't reconnect.
   if (observed.uninvited) return { kind: "end-sessions" };
   if (observed.receiving) return { kind: "wait", reason: "the server is still receiving WAL" };
   return { kind: "settled" };
@@ -149,12 +149,18 @@ export function awaitedBy(desired: DesiredDatabase | undefined): readonly string
   return desired === undefined || desired.role === "standby" ? [] : desired.syncStandbys;
 }
 
-/** True if the application may log in. `servesReads`: true if the server is known to follow the primary. */
-export function admitsApplication(desired: DesiredDatabase | undefined, servesReads: boolean): boolean {
-  return desired?.role === "primary" || (desired?.role === "standby" && servesReads);
+/**
+ * True if the application may log in. `servesReads`: true if the server is known to follow the primary. A new primary has received every
+ * acknowledged write, but a read could miss one while the server is still replaying WAL.
+ */
+export function admitsApplication(
+  desired: DesiredDatabase | undefined,
+  { servesReads, isReplaying }: { readonly servesReads: boolean; readonly isReplaying: boolean },
+): boolean {
+  return desired?.role === "primary" ? !isReplaying : desired?.role === "standby" && servesReads;
 }
 
-/** True if a running action for `b` also fits `a`. */
+/** True if an action that was started for `b` is still valid for `a`. */
 export function sameTask(a: DesiredDatabase, b: DesiredDatabase | undefined): boolean {
   return (
     a.role === b?.role &&

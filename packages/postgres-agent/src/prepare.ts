@@ -1,6 +1,7 @@
 import type { Client } from "pg";
 import { REPLICATOR, SUPERUSER, type AgentConfig } from "./config.ts";
 import { ensureLogins, ensureRole } from "./logins.ts";
+import { OWN_OPTIONS, type Login } from "./session.ts";
 
 /** Marks restored data that may replace the lost data of a store. Only an operator can request this (replacement.ts). */
 export const REPLACEMENT_MARK = "holdfast.replacement";
@@ -10,17 +11,22 @@ export const REPLACED = "holdfast.replaced";
 
 /**
  * Offers restored data to the store's server. The data gets a new database ID, which is returned, and so a new archive. The old archive can then still restore
- * the changes that were undone. `inPlaceOf`: ID of the running database to replace. Without it, only lost data is replaced.
+ * the changes that were undone. `inPlaceOf`: ID of the running database to replace, followed by those that it has replaced, because a site that is
+ * away may still have one of them. Without it, only lost data is replaced.
  */
-export async function offerReplacement(client: Client, site: string, inPlaceOf?: string): Promise<string | undefined> {
+export async function offerReplacement(
+  client: Client,
+  site: string,
+  inPlaceOf: readonly string[] = [],
+): Promise<string | undefined> {
   const [original] = await promotionsOf(client);
   await client.query(`begin;
     create table ${REPLACEMENT_MARK} (id uuid);
     create table if not exists ${REPLACED} (id uuid);
     grant select on ${REPLACEMENT_MARK}, ${REPLACED} to ${REPLICATOR};
     delete from holdfast.promotion`);
-  if (inPlaceOf !== undefined) await client.query(`insert into ${REPLACEMENT_MARK} values ($1)`, [inPlaceOf]);
-  await client.query(`insert into ${REPLACED} select $1::uuid union table ${REPLACEMENT_MARK}`, [original]);
+  if (inPlaceOf.length > 0) await client.query(`insert into ${REPLACEMENT_MARK} values ($1)`, [inPlaceOf[0]]);
+  await client.query(`insert into ${REPLACED} select unnest($1::uuid[])`, [[original, ...inPlaceOf]]);
   await recordPromotion(client, 0, site, 0);
   await client.query("commit");
   return (await promotionsOf(client))[0];
@@ -73,16 +79,7 @@ export async function idsIn(client: Client, table: string, order = "id"): Promis
 }
 
 /** Returns the login for the agent's own sessions. Their commits don't wait for standbys. */
-export function ownLogin(config: AgentConfig): {
-  host: string;
-  port: number;
-  user: string;
-  password: string;
-  otherPassword: string | undefined;
-  database: string;
-  name: string;
-  options: string;
-} {
+export function ownLogin(config: AgentConfig): Login {
   return {
     host: config.listenAddress,
     port: config.postgresPort,
@@ -91,6 +88,8 @@ export function ownLogin(config: AgentConfig): {
     otherPassword: config.others?.superuser,
     database: SUPERUSER,
     name: "holdfast-agent",
-    options: "-c synchronous_commit=local",
+    options: `${OWN_OPTIONS} -c synchronous_commit=local`,
+    // A busy server is slow, and each canceled login would add to its load.
+    timeoutMs: 5_000,
   };
 }

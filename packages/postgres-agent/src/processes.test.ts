@@ -12,6 +12,7 @@ describe("isSession", () => {
     ["postgres: checkpointer ", false],
     ["postgres: startup recovering 000000010000000000000003", false],
     ["/usr/lib/postgresql/18/bin/postgres\0-D\0/data (1) ", false],
+    ["ld.so\0--library-path\0/lib\0--argv0\0postgres: ratings ratings 10.0.0.7(4711) idle\0-D\0/data", true],
     ["", false],
   ])("%j: %s", (title, expected) => {
     expect(isSession(title)).toBe(expected);

@@ -15,9 +15,9 @@ async function serverProcesses(dataFolder: string): Promise<readonly number[]> {
       .map(async (entry) => {
         const cwd = await readlink(`/proc/${entry}/cwd`).catch(() => undefined);
         if (cwd !== dataFolder && cwd !== `${dataFolder} (deleted)`) return [];
-        // "/path/bin/postgres -D ..." or "postgres: walwriter": a shell that someone left in the folder is not ours to end.
+        // Match "/path/bin/postgres -D ..." or "postgres: walwriter", so that a user's shell in this folder isn't killed.
         const command = await readFile(`/proc/${entry}/cmdline`, "utf8").catch(() => "");
-        return basename(command.split(/[\0: ]/)[0] ?? "") === "postgres" ? [Number(entry)] : [];
+        return basename(withoutLoader(command).split(/[\0: ]/)[0] ?? "") === "postgres" ? [Number(entry)] : [];
       }),
   );
   return found.flat();
@@ -37,7 +37,8 @@ export async function killServerProcesses(dataFolder: string): Promise<number> {
       killed.add(pid);
       sendSignal(pid, "SIGKILL");
     }
-    if (performance.now() > deadline) throw new Error(`processes of the old server don't exit: ${left.join(", ")}`);
+    if (performance.now() > deadline)
+      throw new Error(`processes of the old server are still running: ${left.join(", ")}`);
     await sleep(5);
   }
 }
@@ -62,7 +63,12 @@ export function sessionsOf(postmaster: number): readonly number[] {
 }
 
 export function isSession(title: string): boolean {
-  return /^postgres: (?!walsender replicator ).*\(\d+\) /.test(title);
+  return /^postgres: (?!walsender replicator ).*\(\d+\) /.test(withoutLoader(title));
+}
+
+/** The lab starts DocumentDB's server with `ld.so --argv0`. The name or title of each process then follows the loader's arguments. */
+function withoutLoader(commandLine: string): string {
+  return commandLine.replace(/^.*?\0--argv0\0/, "");
 }
 
 /** Sends a signal. Returns false if the process no longer exists. */

@@ -9,7 +9,7 @@ interface Offer {
   readonly upstream: NonNullable<DesiredDatabase["upstream"]>;
   /** ID of the restored database. */
   readonly database: string | undefined;
-  /** ID of a running database that it replaces. Undefined if it may replace only lost data. */
+  /** ID of the running database to replace. If undefined, the offer may only replace lost data. */
   readonly inPlaceOf: string | undefined;
 }
 
@@ -40,7 +40,7 @@ export class InPlaceRestore {
   readonly #config: AgentConfig;
   #tried: string | undefined;
   #copiedAt = -Infinity;
-  /** The restored server, while its data is yet to be copied. */
+  /** The restored server, until its data has been copied. */
   upstream: Offer["upstream"] | undefined;
 
   constructor(config: AgentConfig) {

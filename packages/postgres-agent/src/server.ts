@@ -71,7 +71,7 @@ export class PostgresServer {
     if (process.platform === "linux") await rm(join(this.#folder, "postmaster.pid"), { force: true });
   }
 
-  /** Lets PostgreSQL check its settings without starting. Returns the error if it rejects them. */
+  /** Validates the settings with PostgreSQL, without starting the server. Returns the error, if any. */
   async refusedSettings(): Promise<string | undefined> {
     const { command, args } = commandLine(this.#runAs, "postgres", ["-D", this.#folder, "-C", "port"]);
     const options = { cwd: this.#folder, env: SERVER_ENVIRONMENT, timeout: 10_000, ...(this.#runAs.owner ?? {}) };
@@ -130,7 +130,7 @@ export class PostgresServer {
         await killServerProcesses(this.#folder);
         return;
       } catch (error) {
-        this.#log.error({ error: String(error) }, "processes of the server don't exit");
+        this.#log.error({ error: String(error) }, "server processes are still running");
       }
     }
   }
@@ -175,7 +175,7 @@ export class PostgresServer {
     if (await settlesWithin(running.gone, withinMs)) return;
     sendSignal(running.pid, "SIGQUIT");
     if (await settlesWithin(running.gone, ABORT_WITHIN_MS)) return;
-    this.#log.warn("the server doesn't stop: killing it");
+    this.#log.warn("the server didn't stop in time: killing it");
     sendSignal(running.pid, "SIGKILL");
     await running.gone;
   }

@@ -13,13 +13,25 @@ export interface Login {
   /** `application_name` of the connection. It must never be the name of a standby, or commits could wait for this connection. */
   readonly name: string;
   readonly options?: string;
+  /** Timeout of the login and of each query. Default: 2 s. */
+  readonly timeoutMs?: number;
   /** Requires a server certificate for `name` from one of these authorities (PEM). If absent, the connection doesn't use TLS. */
   readonly verify?: { readonly name: string; readonly authorities: string };
 }
 
-/** Timeout of connections and queries, in milliseconds. */
-const CONNECT_MS = 2_000;
-const ANSWER_MS = 2_000;
+/**
+ * Options for holdfast's own sessions. The fleet file and the owner of a database can change the defaults, which must neither break these sessions
+ * nor make a superuser call the owner's functions.
+ */
+export const OWN_OPTIONS = [
+  "-c search_path=pg_catalog",
+  "-c role=none",
+  "-c statement_timeout=0",
+  "-c lock_timeout=0",
+  "-c default_transaction_read_only=off",
+  "-c default_transaction_isolation=read\\ committed",
+].join(" ");
+
 /** https://www.postgresql.org/docs/current/errcodes-appendix.html */
 const WRONG_PASSWORD = "28P01";
 
@@ -44,13 +56,13 @@ async function open({ otherPassword, ...login }: Login, more: pg.ClientConfig): 
 
 async function openOnce(login: Omit<Login, "otherPassword">, more: pg.ClientConfig): Promise<pg.Client> {
   if (isIP(login.host) === 0) throw new Error(`${login.host} is not an address`);
-  const { name, verify, ...where } = login;
+  const { name, verify, timeoutMs = 2_000, ...where } = login;
   const client = new pg.Client({
     ...where,
     application_name: name,
     ...(verify && { ssl: { ca: verify.authorities, servername: verify.name } }),
-    connectionTimeoutMillis: CONNECT_MS,
-    query_timeout: ANSWER_MS,
+    connectionTimeoutMillis: timeoutMs,
+    query_timeout: timeoutMs,
     keepAlive: true,
     keepAliveInitialDelayMillis: 5_000,
     ...more,

@@ -70,7 +70,7 @@ export function renderSettings(config: AgentConfig, major: number, folder: strin
     timezone: "UTC",
     lc_messages: "C",
 
-    // Even without a role for it, because a server that still has a logical slot wouldn't start otherwise.
+    // Set even if no role uses logical replication. Otherwise a server with a leftover logical slot wouldn't start.
     wal_level: "logical",
     ...(major >= 17 &&
       Object.values(options.roles ?? {}).some(({ replication }) => replication) &&
@@ -82,11 +82,11 @@ export function renderSettings(config: AgentConfig, major: number, folder: strin
     wal_keep_size: `${walKeepMb}MB`,
     // A standby that never returns must not fill the primary's disk. If it needs more WAL than this, it is cloned again.
     max_slot_wal_keep_size: `${slotKeepMb}MB`,
-    // Without these timeouts, the server wouldn't detect an unreachable partner.
+    // Without these timeouts, the server wouldn't detect an unreachable peer.
     wal_sender_timeout: "5s",
     wal_receiver_timeout: "5s",
     wal_receiver_status_interval: "1s",
-    // The default, 5 s, is also how long a promotion may wait.
+    // The default of 5 s could delay a promotion by that long.
     wal_retrieve_retry_interval: "100ms",
     recovery_target_timeline: "latest",
     hot_standby: "on",

@@ -1,5 +1,6 @@
 import { createHash, createPrivateKey, X509Certificate } from "node:crypto";
 import { join } from "node:path";
+import { createSecureContext } from "node:tls";
 import type { CertificateState } from "./contract.ts";
 
 /** TLS modes for connections. `allow` and `prefer` are intermediate steps for a fleet that started without TLS. */
@@ -29,12 +30,14 @@ export function tlsPaths(dataFolder: string): Readonly<Record<keyof TlsFiles, st
 export function problemOf({ certificate, key, authorities }: TlsFiles): string | undefined {
   try {
     const [server] = [certificate, authorities].map((pem) => new X509Certificate(pem));
-    return server?.checkPrivateKey(createPrivateKey(key)) === true
-      ? undefined
-      : "the server's certificate belongs to another key";
+    if (server?.checkPrivateKey(createPrivateKey(key)) !== true)
+      return "the server's certificate belongs to another key";
+    // Also parses the intermediate certificates.
+    createSecureContext({ cert: certificate, key });
+    return undefined;
   } catch {
     // Don't pass on the OpenSSL error: it doesn't name the file, and might contain the key.
-    return "the server's certificate, its key or the certificate authority is not in PEM";
+    return "the server's certificate, its key or the certificate authority is not in PEM format";
   }
 }
 

@@ -5,7 +5,7 @@ import { REPLICATOR, SUPERUSER, type AgentConfig } from "./config.ts";
 import { parseTimelineHistory, type OwnData, type UpstreamData } from "./lineage.ts";
 import { parseLsn, type Lsn } from "./lsn.ts";
 import { idsIn, promotionsOf, REPLACED } from "./prepare.ts";
-import { close, connectForReplication, type Login } from "./session.ts";
+import { close, connectForReplication, OWN_OPTIONS, type Login } from "./session.ts";
 import { slotName, type Following } from "./settings.ts";
 import { createSlot, dropSlot } from "./slots.ts";
 
@@ -61,6 +61,7 @@ function upstreamLogin(config: AgentConfig, upstream: Upstream): Login {
     otherPassword: config.others?.replication,
     database: SUPERUSER,
     name: `${config.nodeName}/agent`,
+    options: OWN_OPTIONS,
   };
 }
 

@@ -9,7 +9,7 @@ import type { Snapshot } from "./observe.ts";
 /** Records on disk which sites have a primary's writes. After a crash, the agent must know if its data may be the only copy. */
 export class WriteCopies {
   readonly #memory: MemoryFile;
-  /** File with the latest point that the standbys were seen to have replayed. */
+  /** File that records the standbys' last observed replay position. */
   readonly #path: string;
   readonly #catchUp = new CatchUpDetector();
   #written = "";

@@ -31,7 +31,7 @@ async function makeBase(file: string, parts: readonly LayerFile[]): Promise<void
     ...parts,
     fileAt(realpathSync("/bin/sh"), "bin/sh"),
     ...librariesOf("/bin/sh"),
-    // initdb asks for the name of its user.
+    // initdb needs a passwd entry for its user.
     { path: "etc/passwd", content: Buffer.from("nobody:x:65534:65534::/:/bin/sh\n") },
     { path: "tmp", folder: { mode: 0o1777 } },
   ];
@@ -72,7 +72,7 @@ function postgresql(): { readonly files: readonly LayerFile[]; readonly program:
   };
 }
 
-/** What `ldd` finds, at the places where the loader looks for it. */
+/** Returns the libraries that `ldd` lists, at the paths that the loader expects. */
 function librariesOf(program: string): readonly LayerFile[] {
   const listed = execFileSync("ldd", [program], { encoding: "utf8" });
   const paths = [...listed.matchAll(/(?:=> |^\s+)(\/(?:usr\/)?lib\S+) \(/gm)].map(([, path = ""]) => path);

@@ -7,7 +7,7 @@ import { createInterface } from "node:readline";
 export interface TestRegistry {
   /** HOST:PORT */
   readonly host: string;
-  /** What a client needs to trust it and to log in, as environment variables. */
+  /** Environment variables with the registry's CA and credentials. */
   readonly environment: Readonly<Record<string, string>>;
   stop(): Promise<void>;
 }
@@ -15,7 +15,7 @@ export interface TestRegistry {
 /** "a:password", as htpasswd -B stores it. */
 const PASSWORD_HASH = "$2y$05$abcdefghijklmnopqrstuu5Shqoz/BEaWMDQuiAQFQ0q5MTmhgOK2";
 
-/** Debian's docker-registry as an organisation runs one: TLS by a CA of its own, and a log-in. */
+/** Starts Debian's docker-registry with a private CA and authentication. */
 export async function startRegistry(folder: string): Promise<TestRegistry> {
   const at = (name: string): string => join(folder, name);
   // prettier-ignore

@@ -17,7 +17,7 @@ export const threeSites = readFleet("tests/end-to-end/testdata/three-sites.yaml"
 export const hostOf = (site: SiteName): string =>
   fleet.sites.find(({ name }) => name === site)!.addresses.peering.dataHost!;
 
-/** Node runs its tick queue only when no promise is left to run: a drain without a turn of the event loop. */
+/** Drains microtasks without an event loop turn: Node runs its tick queue only after all pending promise callbacks. */
 export const drain: Drain = () => new Promise((resolve) => process.nextTick(resolve));
 
 export function storeOf({ stores }: Fleet): PostgresqlStore {

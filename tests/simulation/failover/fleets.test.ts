@@ -7,7 +7,7 @@ import { findAnyViolation } from "./mutants/find-violation.ts";
 import { startMutant } from "./mutants/mutation.ts";
 import { plans } from "./mutants/plans.ts";
 
-/** The production program in fleets of other shapes than the example's. Many more runs: `holdfast simulate FILE --runs N`. */
+/** Tests the production program with other fleet topologies. For more runs: `holdfast simulate FILE --runs N`. */
 
 const RUNS = 60;
 
@@ -30,7 +30,7 @@ async function expectClean(of: Fleet, store: PostgresqlStore): Promise<void> {
   }
 }
 
-/** One more site of the fleet, without a database of the store: five voters. */
+/** Adds a site without a database, for a total of five voters. */
 function withVoter({ sites, ...rest }: Fleet): Fleet {
   const [site] = sites;
   const { addresses } = site!;
@@ -54,10 +54,7 @@ describe("keeps its promises", () => {
   ] as const)("%s", (_, of, store) => expectClean(of, store));
 });
 
-/**
- * Known bug: if a fenced server is promoted again in its term, the new list of standbys may not be in effect in all of its processes when the
- * promotion ends. For a moment its commits then wait for no standby, while the register lists one as in sync.
- */
+/** A new list of standbys takes effect with a delay. If a fenced server didn't keep its list, its first commits would wait for no standby. */
 it("a database that is promoted again in its term waits for its standbys from the first commit on", async () => {
   expect(await findAnyViolation(plans.promotedAgain, 60)).toBeUndefined();
 });

@@ -13,6 +13,7 @@ import { syncSetMutants } from "./mutants/sync-set-mutants.ts";
 /**
  * Checks that each rule of the protocol is necessary, and that the simulator detects a broken one. Each mutant breaks one rule of the production
  * program, which itself passes the same runs. The reporter's annotations show in which run a mutant was detected.
+ * An agent that accepts an older revision needs longer delays than these runs have, so that mutant is in core/failover/promises.test.ts.
  */
 
 /** `likely`: the run in which a rare violation was found before. The search starts there. */
@@ -26,9 +27,12 @@ const found: readonly Case[] = [
   [leaseMutants.extendedByRepetition, plans.mutePrimary, 5],
   [leaseMutants.longerTtlIgnored, plans.slowThenCutOff, 5],
   [leaseMutants.aloneTtlIgnored, plans.forcedWhileAlone, 3],
+  [leaseMutants.shortenedAtOnce, plans.lostWhileShortening, 60, 14],
+  [leaseMutants.writableAfterAbdication, plans.recoversTooLate, 100, 28],
   [agentMutants.notStopped, plans.mutePrimary, 5],
   [agentMutants.fencedServesReads, plans.mutePrimary, 5],
   [agentMutants.readsBeforeFollowing, plans.returnsWithoutLink, 5],
+  [agentMutants.readsBeforePromotion, plans.mutePrimary, 20],
   [agentMutants.listForgotten, plans.promotedAgain, 100, 32],
   [agentMutants.neverSetAside, plans.forcedWhileAlone, 3],
   [agentMutants.droppedStillCounts, plans.forcedWhileAlone, 3],
@@ -73,9 +77,6 @@ it.for(found.map(named))(
     await annotate(`found in run ${harm!.run + 1} in which ${plan.name}: ${kind}: ${message}`);
   },
 );
-
-/** `orderMutants.olderRevision` in `plans.rejoinAndSlowAgent`: 600 runs found nothing, and there is no argument why nothing could be. */
-it.todo("an agent refuses orders of the past: it takes one of an older revision");
 
 /**
  * Rules that are backed by another rule. If only one of them is broken, it costs time or a clone but loses no data, according to the argument in

@@ -13,7 +13,7 @@ const simulate = (startSite: StartSite, runs: number, of: PostgresqlStore = stor
   simulateRuns({ fleet, store: of, startSite, drain, seed: "test", runs });
 const replay = (startSite: StartSite, faults: readonly TimedFault[], of: PostgresqlStore = store) =>
   simulateRun({ setup: setupOf(fleet, of), startSite, drain, faults }, "scenario", true);
-/** The first commits are made before the server waits for a standby, which is not there yet. */
+/** The first commits don't wait for a standby, because none has joined yet. */
 const SETTLED_MS = 1500;
 const at = (atMs: number, fault: Fault): TimedFault => ({ atMs, fault });
 

@@ -13,7 +13,7 @@ async function begun() {
   const register = voters.register("p/1");
   const { outcome } = await voters.during(register.change((current) => current ?? { text: "0" }, signal));
   expect(outcome.kind).toBe("changed");
-  // The requests of the voter that answered last come to their end.
+  // Let the requests to the slowest voter finish.
   await voters.clock.advance(0);
   voters.requests.length = 0;
   const change = async (text: string, by: StoreRegister<Note> = register) =>

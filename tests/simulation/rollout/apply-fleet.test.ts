@@ -47,7 +47,7 @@ beforeEach(async () => {
 const planSite = (name: (typeof sites)[number], manifests: readonly Manifest[]): Promise<SitePlan> =>
   observeSite({ name, role: "site", fleet, cluster: clusters.get(name)!, manifests }, signal);
 
-/** One `holdfast plan`, with a text for each site. */
+/** Runs `holdfast plan` with one text per site. */
 const planAll = (texts: readonly string[]): Promise<readonly SitePlan[]> =>
   Promise.all(sites.map((name, index) => planSite(name, [configMap("greeting", { text: texts[index]! })])));
 
@@ -63,7 +63,7 @@ async function applyPlans(plans: readonly SitePlan[], meanwhile?: () => void): P
   return await applied;
 }
 
-/** One `holdfast apply`. */
+/** Runs `holdfast apply`. */
 async function apply(
   texts: readonly string[],
   meanwhile?: () => void,

@@ -32,7 +32,7 @@ const deployment: Manifest = {
   },
 };
 
-/** Time that passes only when the test says so; pauses between attempts are over at once. */
+/** A clock that the test advances. Retry delays end immediately. */
 class TestClock implements Clock {
   readonly #sleeping: { readonly ms: number; readonly end: () => void }[] = [];
   now = () => instant(0);
@@ -49,7 +49,7 @@ class TestClock implements Clock {
   }
 }
 
-/** A cluster that can be reached from the given attempt to apply on. */
+/** A cluster that becomes reachable at a given apply attempt. */
 class ClusterThatComesBack {
   asked = 0;
   readonly cluster: DeploymentTarget;
@@ -91,7 +91,7 @@ function setup() {
   };
   const heard = (text: string) => new Promise<void>((resolve) => waiters.push({ text, resolve }));
   const typeOf = (apiVersion: string, kind: string): ResourceType => cluster.store.findKind(apiVersion, kind)!;
-  /** Plays the deployment controller. */
+  /** Simulates the Deployment controller. */
   const report = (status: object): void => {
     const key = { type: typeOf("apps/v1", "Deployment"), namespace: "shop", name: "web" };
     const object = cluster.store.get(key);

@@ -44,7 +44,7 @@ async function remove(withData: boolean) {
   return await deleted;
 }
 
-/** Those that are there, and are not being deleted. */
+/** Returns the objects that exist and aren't terminating. */
 async function remaining(kind: string): Promise<readonly string[]> {
   const objects = await cluster.list({ apiVersion: "v1", kind, labelSelector: "holdfast.dev/fleet" });
   return objects.filter(({ metadata }) => !("deletionTimestamp" in metadata)).map((each) => each.metadata.name);
@@ -63,7 +63,7 @@ it("deletes nothing while another command changes the site, and names who runs i
 it("deletes data with the namespaces that holdfast made, and keeps one that a package brought", async () => {
   expect(await remove(true)).toMatchObject([{ namespaces: ["ratings", REGISTER_NAMESPACE, SYSTEM_NAMESPACE] }]);
   expect(await remaining("Namespace")).toEqual(["monitoring-of-a-package"]);
-  // What is left after an interruption has no system, and so no lock.
+  // A retry must work even if the system namespace, which holds the lock, is gone.
   expect(await remove(true)).toMatchObject([{ kind: "deleted" }]);
 });
 

@@ -56,7 +56,7 @@ async function becomesPrimary(site: string): Promise<void> {
 const sitesWith = (release: string): readonly MigrationSite[] =>
   names.map((name, index) => ({ name, cluster: clusters[index]!, rendered: [migrationOf(release)] }));
 
-/** One `holdfast apply` up to its first change of a site; undefined: no migration had to run. */
+/** Runs `holdfast apply` up to its first change to a site. Returns undefined if no migration was needed. */
 async function migrate(
   release: string,
   stop = signal,
@@ -76,7 +76,7 @@ async function jobsAt(site: number): Promise<readonly string[]> {
   return jobs.map(({ metadata }) => metadata.name);
 }
 
-/** What the cluster's Job controller reports. */
+/** Finishes a Job, like the cluster's Job controller. */
 function end(site: number, release: string, type: "Complete" | "Failed"): void {
   const { store } = clusters[site]!;
   const key = { type: store.findKind("batch/v1", "Job")!, namespace: "shop", name: `shop-migration-${release}` };
@@ -91,7 +91,7 @@ describe("the migration of a release", () => {
     end(0, "1", "Complete");
     await clock.advance(1_000);
     expect(await first?.ended).toBeUndefined();
-    // Another primary, another release in between, and no Job left: the record remains at the other site.
+    // The record at the other site must survive a new primary, another release and the deletion of the Job.
     await becomesPrimary("portland");
     const second = await migrate("2");
     expect(await jobsAt(1)).toEqual(["shop-migration-2"]);

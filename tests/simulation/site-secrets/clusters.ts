@@ -20,7 +20,7 @@ import type {
 const file = new URL("../../../examples/ratings/holdfast.yaml", import.meta.url);
 export const ratings = unwrap(parseFleet(readFileSync(file, "utf8"), "holdfast.yaml"));
 
-/** What a killed command leaves: nothing after its last write. */
+/** Simulates a killed command, which makes no further writes. */
 export class Killed extends Error {}
 
 /** The clusters of a fleet, empty at first, with an API server that fills the tokens of service accounts. */
@@ -40,7 +40,7 @@ export class FleetClusters {
     this.clusters = new Map(membersOf(fleet).map(({ name }) => [name, new SimulatedCluster(environment)]));
   }
 
-  /** One run of the command; it is killed instead of its write number `killAt`. */
+  /** Runs the command, and kills it just before write number `killAt`. */
   supply(options: Partial<SupplySecretsOptions> = {}, killAt = Infinity): Promise<SuppliedSecrets> {
     return supplySecrets(this.sites(killAt), { ...this.#ports, ...options });
   }
@@ -58,7 +58,7 @@ export class FleetClusters {
     random: () => `random-${++this.#randoms}`,
   };
 
-  /** What the clusters do while a command waits. */
+  /** Simulates cluster activity while a command waits. */
   pass: () => Promise<void> = () => Promise.resolve();
   /** Called after each write. */
   onWrite: () => Promise<void> = () => Promise.resolve();

@@ -1,5 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import { describe, expect, it } from "vitest";
+import type { SiteName } from "../../../packages/holdfast/src/core/spec/index.ts";
 import type { KubernetesObject, Manifest } from "../../../packages/holdfast/src/ports/index.ts";
 import { describeCertificate } from "../../../packages/postgres-agent/src/tls.ts";
 import { FleetClusters, Killed, ratings } from "./clusters.ts";
@@ -29,9 +30,9 @@ const web: Manifest = {
   },
 };
 
-/** Databases and pods at two sites: servers take over mounted Secrets, and pods keep the login that they were started with. */
+/** Databases and pods at two sites. Servers reload mounted Secrets, while pods keep the login that they started with. */
 class RunningFleet {
-  readonly clusters = new FleetClusters();
+  readonly clusters: FleetClusters;
   readonly #logins = new Map<
     string,
     { readonly generation: unknown; readonly login: string; readonly authorities: string }
@@ -41,6 +42,10 @@ class RunningFleet {
   readonly #certificates = new Map<string, X509Certificate>();
   /** The values that each site's server, agent and upstream accept. */
   readonly accepted = new Map<string, ReadonlySet<string>>();
+
+  constructor(fleet = ratings) {
+    this.clusters = new FleetClusters(fleet);
+  }
 
   async start(workload: Manifest = web): Promise<void> {
     await this.clusters.supply();
@@ -56,7 +61,7 @@ class RunningFleet {
       const system = (await this.clusters.secret(site, "ratings", "ratings-db-system")) ?? {};
       const { "tls.crt": certificate = "" } = (await this.clusters.secret(site, "ratings", "ratings-db-tls")) ?? {};
       this.#certificates.set(site, parse(certificate));
-      // The site's controller can't ask an agent whose certificate has expired.
+      // The site's controller can't connect to an agent whose certificate has expired.
       if (Date.parse(parse(certificate).validTo) <= this.clusters.wallMs) {
         await this.#report(site, {});
         continue;
@@ -100,7 +105,7 @@ class RunningFleet {
     return (authorities.match(AUTHORITY) ?? []).some((pem) => certificate?.checkIssued(parse(pem)));
   }
 
-  /** Wherever the primary is, and whichever site asks it. */
+  /** Checks that every site can log in, whichever site is primary. */
   async expectNoLockout(): Promise<void> {
     for (const [site, accepted] of this.accepted) {
       for (const [from, { login, authorities }] of this.#logins) {
@@ -137,39 +142,35 @@ const secretsOf = async ({ clusters }: RunningFleet, site: string) => ({
 });
 
 describe("renewing passwords and tokens", () => {
-  it(
-    "never locks out a pod, a standby or a controller, and is completed wherever it was killed",
-    { timeout: 240_000 },
-    async () => {
-      let isKilled = true;
-      for (let killAt = 1; isKilled; killAt += 1) {
-        const fleet = new RunningFleet();
-        await fleet.start();
-        const before = await secretsOf(fleet, "seattle");
-        isKilled = await fleet.clusters.rotate({ logins: false }, killAt).then(
-          () => false,
-          (error: unknown) => {
-            if (error instanceof Killed) return true;
-            throw error;
-          },
-        );
-        if (isKilled) await fleet.clusters.rotate({ logins: false });
-        const after = await secretsOf(fleet, "seattle");
-        expect(await secretsOf(fleet, "portland")).toEqual(after);
-        expect(Object.keys(after).filter((key) => key.startsWith("other-"))).toEqual([]);
-        for (const key of ["password", "superuser-password", "replication-password", "agent-token"] as const)
-          expect(after[key]).not.toBe(before[key]);
-        // An interrupted rotation is completed, and then a whole one follows.
-        const username = isKilled ? (after["username"] ?? "") : "ratings_2";
-        expect(after["username"]).toBe(username);
-        expect(after["ca.crt"]).not.toBe(before["ca.crt"]);
-        expect(after["ca.crt"]?.match(AUTHORITY)).toHaveLength(1);
-        expect(after["uri"]).toBe(`postgresql://${username}:${after["password"]}@ratings-db-rw:5432/ratings`);
-        expect((await fleet.clusters.supply()).written).toEqual([]);
-        expect(killAt).toBeLessThan(40);
-      }
-    },
-  );
+  it("never locks out a pod, a standby or a controller, and is completed wherever it was killed", async () => {
+    let isKilled = true;
+    for (let killAt = 1; isKilled; killAt += 1) {
+      const fleet = new RunningFleet();
+      await fleet.start();
+      const before = await secretsOf(fleet, "seattle");
+      isKilled = await fleet.clusters.rotate({ logins: false }, killAt).then(
+        () => false,
+        (error: unknown) => {
+          if (error instanceof Killed) return true;
+          throw error;
+        },
+      );
+      if (isKilled) await fleet.clusters.rotate({ logins: false });
+      const after = await secretsOf(fleet, "seattle");
+      expect(await secretsOf(fleet, "portland")).toEqual(after);
+      expect(Object.keys(after).filter((key) => key.startsWith("other-"))).toEqual([]);
+      for (const key of ["password", "superuser-password", "replication-password", "agent-token"] as const)
+        expect(after[key]).not.toBe(before[key]);
+      // The interrupted rotation is completed first, followed by a full one.
+      const username = isKilled ? (after["username"] ?? "") : "ratings_2";
+      expect(after["username"]).toBe(username);
+      expect(after["ca.crt"]).not.toBe(before["ca.crt"]);
+      expect(after["ca.crt"]?.match(AUTHORITY)).toHaveLength(1);
+      expect(after["uri"]).toBe(`postgresql://${username}:${after["password"]}@ratings-db-rw:5432/ratings`);
+      expect((await fleet.clusters.supply()).written).toEqual([]);
+      expect(killAt).toBeLessThan(40);
+    }
+  });
 
   it("recovers from expired certificates", async () => {
     const fleet = new RunningFleet();
@@ -212,6 +213,18 @@ describe("renewing passwords and tokens", () => {
     expect(await secretsOf(fleet, "portland")).toMatchObject({ username: "ratings" });
   });
 
+  it("keeps the old authority while a site that only stores backups can't be reached", async () => {
+    const keeper = { ...ratings.sites[0]!, name: "tacoma" as SiteName };
+    const backups = ratings.backups.map((backup) => ({ ...backup, targets: [keeper.name] }));
+    const fleet = new RunningFleet({ ...ratings, sites: [...ratings.sites, keeper], backups });
+    await fleet.start();
+    const tls = await fleet.clusters.secret("tacoma", "ratings", "ratings-db-tls");
+    fleet.clusters.unreachable.add("tacoma");
+    await expect(fleet.clusters.rotate({ logins: false })).rejects.toThrow("tacoma can't be reached");
+    const system = await fleet.clusters.secret("seattle", "ratings", "ratings-db-system");
+    expect(system?.["ca.crt"]).toContain(tls!["ca.crt"]!.trim());
+  });
+
   it("changes nothing where a site can't be reached, or where pods name the user themselves", async () => {
     const fleet = new RunningFleet();
     const env = [{ name: "PASSWORD", valueFrom: { secretKeyRef: { name: "ratings-db-app", key: "password" } } }];
@@ -236,30 +249,26 @@ describe("renewing the logins between sites", () => {
       }),
     );
 
-  it(
-    "hands out a new one before the old one ends, and is completed wherever it was killed",
-    { timeout: 60_000 },
-    async () => {
-      let isKilled = true;
-      for (let killAt = 1; isKilled; killAt += 1) {
-        const clusters = new FleetClusters(ratings);
-        await clusters.supply();
-        const before = await tokens(clusters);
-        const only = { stores: [], logins: true } as const;
-        isKilled = await clusters.rotate(only, killAt).then(
-          () => false,
-          () => true,
-        );
-        if (isKilled) await clusters.rotate(only);
-        const voter = await clusters.secret("boise", "holdfast-system", "holdfast-voter-token");
-        expect(await tokens(clusters)).toEqual([voter?.["token"], voter?.["token"]]);
-        expect(before).not.toContain(voter?.["token"]);
-        expect(await clusters.secret("boise", "holdfast-system", "holdfast-voter-next")).toBeUndefined();
-        // The first voter's steps are those of the others.
-        if (killAt === 20) break;
-      }
-    },
-  );
+  it("hands out a new one before the old one ends, and is completed wherever it was killed", async () => {
+    let isKilled = true;
+    for (let killAt = 1; isKilled; killAt += 1) {
+      const clusters = new FleetClusters(ratings);
+      await clusters.supply();
+      const before = await tokens(clusters);
+      const only = { stores: [], logins: true } as const;
+      isKilled = await clusters.rotate(only, killAt).then(
+        () => false,
+        () => true,
+      );
+      if (isKilled) await clusters.rotate(only);
+      const voter = await clusters.secret("boise", "holdfast-system", "holdfast-voter-token");
+      expect(await tokens(clusters)).toEqual([voter?.["token"], voter?.["token"]]);
+      expect(before).not.toContain(voter?.["token"]);
+      expect(await clusters.secret("boise", "holdfast-system", "holdfast-voter-next")).toBeUndefined();
+      // The other voters repeat the first one's steps.
+      if (killAt === 20) break;
+    }
+  });
 
   it("changes nothing where a vault fills a site's logins", async () => {
     const clusters = new FleetClusters(ratings);
@@ -269,7 +278,9 @@ describe("renewing the logins between sites", () => {
     const login = (await seattle.get(reference))!;
     await seattle.replace({ ...login, metadata: { ...login.metadata, labels: {} } });
     const before = await clusters.secret("boise", "holdfast-system", "holdfast-voter-token");
-    await expect(clusters.rotate({ stores: [], logins: true })).rejects.toThrow(/holdfast-peer-boise wasn't made by/);
+    await expect(clusters.rotate({ stores: [], logins: true })).rejects.toThrow(
+      /holdfast-peer-boise wasn't created by/,
+    );
     expect(await clusters.secret("boise", "holdfast-system", "holdfast-voter-token")).toEqual(before);
   });
 });

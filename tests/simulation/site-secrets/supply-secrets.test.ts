@@ -32,7 +32,7 @@ async function expectComplete(clusters: FleetClusters): Promise<void> {
   }
 }
 
-/** Everyone accepts this site's server, by the names that the sites and the application use, and as no other site's. */
+/** Checks that the server's certificate is trusted for its own names, but not for another site's. */
 async function expectTrusted(clusters: FleetClusters, site: string): Promise<void> {
   const pair = await clusters.secret(site, "ratings", "ratings-db-tls");
   const certificate = new X509Certificate(pair?.["tls.crt"] ?? "");
@@ -56,7 +56,7 @@ describe("supplying the Secrets of a fleet", () => {
     expect((await clusters.supply()).written).toEqual([]);
   });
 
-  it("is completed by the next call, wherever the first was killed", { timeout: 60_000 }, async () => {
+  it("is completed by the next call, wherever the first was killed", async () => {
     const whole = new FleetClusters();
     await whole.supply();
     expect(whole.writes).toBeGreaterThan(10);
@@ -156,7 +156,7 @@ describe("a dry run", () => {
     expect((await clusters.supply({ dryRun: true })).written).toEqual([]);
   });
 
-  it("lists every deleted Secret, and the command then restores it", { timeout: 60_000 }, async () => {
+  it("lists every deleted Secret, and the command then restores it", async () => {
     const clusters = new FleetClusters();
     const { written: all } = await clusters.supply();
     expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining(["ratings-db-tls", "holdfast-peer-portland"]));

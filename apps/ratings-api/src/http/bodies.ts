@@ -8,7 +8,7 @@ export type Parsed<T> =
 const ratingsMax = 100;
 const textMax = 200;
 
-/** Visible ASCII characters, as in the draft for Idempotency-Key without quotes. Optional. */
+/** Parses the optional header: visible ASCII characters, as in the Idempotency-Key draft but unquoted. */
 export function parseIdempotencyKey(header: string | undefined): Parsed<string | undefined> {
   if (header === undefined) return { ok: true, value: undefined };
   if (/^[\x21-\x7e]{1,255}$/.test(header)) return { ok: true, value: header };
@@ -25,7 +25,7 @@ export function parseRatings(body: unknown, key: string | undefined, ratedAt: Da
   const problems: string[] = [];
   const { userIp, ratings } = body;
   const raterIp = userIp === undefined || userIp === null || userIp === "" ? null : userIp;
-  // Doesn't repeat the value, which is a personal IP address.
+  // Don't echo the value: an IP address is personal data.
   if (raterIp !== null && (typeof raterIp !== "string" || isIP(raterIp) === 0))
     problems.push("userIp must be an IP address, or absent");
   if (!Array.isArray(ratings) || ratings.length > ratingsMax) {
@@ -63,7 +63,8 @@ export function parseItem(body: unknown, key: string | undefined): Parsed<Item> 
   const { uid, name, img } = body;
   const text = (value: unknown, at: string): string => {
     const trimmed = typeof value === "string" ? value.trim() : "";
-    if (trimmed === "" || trimmed.length > textMax) problems.push(`${at} must be a text of 1 to ${textMax} characters`);
+    if (trimmed === "" || trimmed.length > textMax)
+      problems.push(`${at} must be a string of 1 to ${textMax} characters`);
     // PostgreSQL can't store NUL, and names need no control characters.
     else if (/\p{Cc}/u.test(trimmed)) problems.push(`${at} must not contain control characters`);
     return trimmed;
@@ -76,7 +77,7 @@ export function parseItem(body: unknown, key: string | undefined): Parsed<Item> 
     name: text(name, "name"),
     img: text(img, "img"),
   };
-  // The page loads it as a picture, so another origin would learn who opens the page.
+  // The page loads it as an image, so an external origin could track visitors.
   if (item.img !== "" && !/^\/(?!\/)/.test(item.img))
     problems.push("img must be a path on this host, like /static/img/fruits/mango.svg");
   return problems.length > 0 ? { ok: false, problems } : { ok: true, value: item };

@@ -1,4 +1,4 @@
-/** A response as a value; the listener sends it. */
+/** An HTTP response for the listener to send. */
 export interface Reply {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;

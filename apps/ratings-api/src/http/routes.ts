@@ -1,6 +1,6 @@
 import type { Reply } from "./envelope.ts";
 
-/** A request as handlers get it. */
+/** The request passed to a handler. */
 export interface Call {
   /** The variable part of the path, decoded: `FR` of `/api/sites/FR`. */
   readonly parameter: string;

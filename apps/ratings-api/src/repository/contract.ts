@@ -4,7 +4,7 @@ import type { Item, Rating, Tally, ThemedSite } from "../ratings.ts";
 export interface RatingsRepository {
   /**
    * Creates the schema and fills an empty database. Can be called repeatedly, and by several instances at once. Rejects with DatabaseUnavailable if
-   * no writable database is available. A complete database needs no writes.
+   * no writable database is available. If the database is already set up, nothing is written.
    */
   prepare(): Promise<void>;
   /** Ordered by uid, then name. */
@@ -16,7 +16,7 @@ export interface RatingsRepository {
   addItem(item: Item): Promise<WriteOutcome>;
   /** Stores all ratings or none, and each ID only once. IDs within a call must differ. */
   addRatings(ratings: readonly Rating[]): Promise<WriteOutcome>;
-  /** Resolves if reads are possible; otherwise rejects with DatabaseUnavailable in time. */
+  /** Resolves if reads work. Otherwise rejects with DatabaseUnavailable within `budgetMs`. */
   checkReads(budgetMs: number): Promise<void>;
   pools(): readonly PoolState[];
   /** Closes idle connections now, and busy ones when they finish. */

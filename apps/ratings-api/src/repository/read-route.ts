@@ -14,7 +14,7 @@ export class ReadRoute {
   replicaFirst(now: number): boolean {
     if (this.#retryAt === undefined) return true;
     if (now < this.#retryAt) return false;
-    // This read is the test; others don't wait for it.
+    // This read probes the replica. Other reads don't wait for it.
     this.#retryAt = now + this.#holdMs;
     return true;
   }

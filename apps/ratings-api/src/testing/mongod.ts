@@ -8,7 +8,7 @@ import { MongoClient } from "mongodb";
 
 export const hasMongod = spawnSync("mongod", ["--version"]).status === 0;
 
-/** MongoDB's own server, from the PATH. */
+/** A real mongod from the PATH. */
 export interface Mongod {
   url(database: string): string;
   close(): Promise<void>;
@@ -44,7 +44,7 @@ async function findPort(log: NodeJS.ReadableStream): Promise<number> {
       const { msg, attr } = JSON.parse(line) as { msg: string; attr?: { port?: number } };
       if (msg === "Waiting for connections") resolve(attr?.port ?? 0);
     });
-    lines.on("close", () => reject(new Error("mongod ended before it listened")));
+    lines.on("close", () => reject(new Error("mongod exited during startup")));
   });
 }
 

@@ -8,9 +8,9 @@ import { BSON, type Document, Long, ObjectId } from "mongodb";
  */
 export interface MongodbServer {
   url(database: string): string;
-  /** From now on the commands named are read and never answered. */
+  /** Makes the server read these commands but never respond to them. */
   swallow(...commands: readonly string[]): void;
-  /** From now on writes are refused as a secondary refuses them. */
+  /** Makes the server reject writes, like a secondary. */
   stepDown(): void;
   close(): Promise<void>;
 }
@@ -185,7 +185,7 @@ const opReply = 1;
 const opQuery = 2004;
 const opMsg = 2013;
 
-/** One message and how to answer it. */
+/** Decodes a message into its command and a function that encodes the reply. */
 function decode(message: Buffer): { command: Document; reply: (body: Document) => Buffer } {
   const requestId = message.readInt32LE(4);
   const opCode = message.readInt32LE(12);
@@ -260,7 +260,7 @@ function update(documents: Document[], updates: readonly Document[]): Document {
   return { n: updates.length, nModified: 0, ...(upserted.length > 0 ? { upserted } : {}) };
 }
 
-/** `$unwind` of a field, and `$group` with `$sum` of a field or a number: what the leaderboard needs. */
+/** Supports only the stages that the leaderboard needs: `$unwind`, and `$group` with `$sum`. */
 function stage(documents: Document[], { $unwind, $group, ...others }: Document): Document[] {
   if (Object.keys(others).length > 0) throw new CommandError(40_324, "UnknownStage");
   if (typeof $unwind === "string") {

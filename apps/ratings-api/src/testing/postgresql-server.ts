@@ -20,10 +20,10 @@ import { promisify } from "node:util";
 /** A PostgreSQL server for one test file: its own folder and port, stopped and removed at the end. */
 export interface PostgresqlServer {
   url(database: string): string;
-  /** Ends every process of the server without notice, as a power cut does. */
+  /** Kills all server processes, to simulate a power failure. */
   kill(): Promise<void>;
   start(): Promise<void>;
-  /** Stops the server from running without closing its connections; `thaw` lets it go on. */
+  /** Suspends the server without closing its connections. `thaw` resumes it. */
   freeze(): void;
   thaw(): void;
   remove(): Promise<void>;
@@ -80,7 +80,7 @@ export async function startPostgresqlServer(): Promise<PostgresqlServer> {
     if (server === undefined) return;
     child = undefined;
     const ended = new Promise((resolve) => server.once("exit", resolve));
-    // Each child of the server is a session of its own, so they are ended one by one.
+    // Each child process has its own session, so kill them individually.
     const children = signal === "SIGKILL" ? childrenOf(server) : [];
     for (const pid of [server.pid, ...children]) send(pid, signal);
     await ended;
@@ -124,13 +124,13 @@ function linkLibraries(native: string): void {
     try {
       symlinkSync(basename(source), join(native, "..", target));
     } catch (error) {
-      // Made before, or by a test that starts at the same time.
+      // The link may already exist, from an earlier run or a concurrent test.
       if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
     }
   }
 }
 
-/** A process that is over already needs no signal. */
+/** Sends a signal. Ignores processes that have already exited. */
 function send(pid: number | undefined, signal: NodeJS.Signals): void {
   try {
     if (pid !== undefined) process.kill(pid, signal);
@@ -147,7 +147,7 @@ function childrenOf(server: ChildProcess): number[] {
 async function processEnd(pid: number): Promise<void> {
   const running = (): boolean => {
     try {
-      // A zombie process has ended, too.
+      // Treat a zombie as exited.
       return !/^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, "utf8"));
     } catch {
       return false;

@@ -1,11 +1,11 @@
-/** Items as the page uses them. */
+/** An item shown on the page. */
 export interface Item {
   readonly _id: string;
   readonly name: string;
   readonly img: string;
 }
 
-/** A row of the leaderboard as the API counts it. */
+/** A leaderboard row from the API. */
 export interface Standing {
   readonly name: string;
   readonly img: string;
@@ -70,7 +70,7 @@ async function call<T>(path: string, init: RequestInit = {}): Promise<Reply<T>> 
   }
 }
 
-/** The API includes the result in its payload. Without one, a server error leaves it open. */
+/** The API reports the outcome in its payload. If that is missing, a server error means that the outcome is unknown. */
 function isInDoubt(status: number, payload: unknown): boolean {
   const outcome = typeof payload === "object" && payload !== null && "outcome" in payload ? payload.outcome : undefined;
   return outcome === undefined ? status >= 500 : outcome === "unknown";

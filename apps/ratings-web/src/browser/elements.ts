@@ -5,7 +5,7 @@ export function find<E extends Element>(root: ParentNode, selector: string, type
   return element;
 }
 
-/** A copy of a template's one element. */
+/** Clones a template's root element. */
 export function instantiate(id: string): HTMLElement {
   const copy = find(document, `template#${id}`, HTMLTemplateElement).content.firstElementChild?.cloneNode(true);
   if (!(copy instanceof HTMLElement)) throw new Error(`the template ${id} is empty`);

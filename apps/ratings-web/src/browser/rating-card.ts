@@ -79,7 +79,7 @@ export class RatingCard {
     const state = this.#state;
     const { text, enabled } = buttonOf(state);
     const button = find(this.element, "button", HTMLButtonElement);
-    // Isn't disabled while saving, because the button would lose the keyboard focus. The state ignores a second click.
+    // Don't set `disabled` while saving, or the button would lose keyboard focus. The state machine ignores a second click.
     button.ariaDisabled = String(!enabled);
     button.disabled = state.kind === "idle";
     button.textContent = text;

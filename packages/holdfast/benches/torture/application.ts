@@ -9,15 +9,21 @@ import { openPostgresqlClient } from "./postgresql-client.ts";
 import { ACCOUNTS } from "./store-client.ts";
 import type { StoreClient } from "./store-client.ts";
 
-const WRITTEN_WITHIN_MS = 120_000;
+const RECOVERY_TIMEOUT_MS = 120_000;
 
 export interface ApplicationReport extends Verdict {
   readonly writes: number;
   readonly reads: number;
-  /** Reads from the primary that lacked a write which was acknowledged before. */
+  /** Number of reads from the primary that missed a previously acknowledged write. */
   readonly staleReads: number;
-  /** How far `<store>-ro` was behind at most, ms. */
+  /** Maximum replication lag of `<store>-ro`. */
   readonly longestLagMs: number;
+}
+
+/** The start of a loop's last successful attempt, and its last error. */
+interface Progress {
+  succeededAt: number;
+  error?: unknown;
 }
 
 /** Shared by all runs, so that a late write of one isn't mistaken for a write of the next. */
@@ -31,6 +37,7 @@ export class Application {
   readonly #writes: AcknowledgedWrite[] = [];
   readonly #transfers: AcknowledgedWrite[] = [];
   readonly #seen = { reads: 0, staleReads: 0, longestLagMs: 0 };
+  readonly #progress: Progress[] = [];
   #stopped = false;
 
   static async start({ sites, stores }: LabStatus, random: SeededRandom): Promise<Application> {
@@ -54,17 +61,19 @@ export class Application {
     ]);
   }
 
-  /** Resolves when one more write and one more transfer are acknowledged. */
-  async untilWritten(): Promise<void> {
+  /** Resolves when every site has completed a new write, transfer and read. */
+  async untilWorking(): Promise<void> {
     const from = performance.now();
-    while ([this.#writes, this.#transfers].some((done) => (done.at(-1)?.endedAt ?? 0) < from)) {
-      if (performance.now() > from + WRITTEN_WITHIN_MS)
-        throw new Error(`no write or no transfer was acknowledged for ${WRITTEN_WITHIN_MS} ms`);
+    for (;;) {
+      const stuck = this.#progress.find(({ succeededAt }) => succeededAt < from);
+      if (stuck === undefined) return;
+      if (performance.now() > from + RECOVERY_TIMEOUT_MS)
+        throw new Error(`a client didn't recover within ${RECOVERY_TIMEOUT_MS} ms`, { cause: stuck.error });
       await sleep(20);
     }
   }
 
-  /** The longest times without an acknowledgement. Transfers can also wait for the row locks of a lost client. */
+  /** The longest times without an acknowledgement at any site. Transfers can also wait for the row locks of a lost client. */
   longestGapsMs(fromMs: number): { readonly writes: number; readonly transfers: number } {
     return { writes: longestGap(this.#writes, fromMs), transfers: longestGap(this.#transfers, fromMs) };
   }
@@ -90,10 +99,18 @@ export class Application {
     await Promise.all(this.#loops);
   }
 
-  /** Errors are ignored: a write that wasn't acknowledged may take effect or not. */
+  /** Continues after errors: a write that wasn't acknowledged may take effect or not. */
   async #repeat(work: () => Promise<void>): Promise<void> {
+    const progress: Progress = { succeededAt: 0 };
+    this.#progress.push(progress);
     while (!this.#stopped) {
-      await work().catch(() => undefined);
+      const startedAt = performance.now();
+      try {
+        await work();
+        progress.succeededAt = startedAt;
+      } catch (error) {
+        progress.error = error;
+      }
       await sleep(this.#random.between(10, 90));
     }
   }

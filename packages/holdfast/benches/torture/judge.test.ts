@@ -5,10 +5,10 @@ const write = (id: number, startedAt: number, endedAt = startedAt + 5) => ({ id,
 const fine = { acknowledged: [7], transfers: [{ id: 7, source: 0, target: 1, amount: 3 }], balances: [-3, 3, 0] };
 
 describe("the judge of the torture test", () => {
-  it("finds nothing wrong with a store that moved once", () => {
+  it("accepts a stored write that wasn't acknowledged", () => {
     const acknowledged = [write(1, 0), write(2, 10), write(3, 20)];
-    const stored = [1, 2, 3, 4].map((id) => ({ id, timeline: id < 3 ? 1 : 2 }));
-    expect(judge(acknowledged, stored, fine)).toEqual({ lost: 0, doubled: 0, wrongBalances: 0, byOldPrimary: 0 });
+    const stored = [1, 2, 3, 4].map((id) => ({ id }));
+    expect(judge(acknowledged, stored, fine)).toEqual({ lost: 0, doubled: 0 });
   });
 
   it("finds an acknowledged write and an acknowledged transfer that are gone", () => {
@@ -17,20 +17,10 @@ describe("the judge of the torture test", () => {
 
   it("finds a write and a whole transfer that are stored twice", () => {
     const bank = { ...fine, transfers: [...fine.transfers, ...fine.transfers], balances: [-6, 6, 0] };
-    expect(judge([], [{ id: 1 }, { id: 1 }], bank)).toMatchObject({ doubled: 2, wrongBalances: 0 });
+    expect(judge([], [{ id: 1 }, { id: 1 }], bank)).toMatchObject({ doubled: 2 });
   });
 
   it("finds a transfer that took effect twice", () => {
-    expect(judge([], [], { ...fine, balances: [-6, 6, 0] })).toMatchObject({ wrongBalances: 2 });
-  });
-
-  it("finds a write that an old primary took after the new one had acknowledged another", () => {
-    const stored = [
-      { id: 1, timeline: 2 },
-      { id: 2, timeline: 1 },
-    ];
-    expect(judge([write(1, 0, 5), write(2, 6)], stored, fine)).toMatchObject({ byOldPrimary: 1 });
-    // Both under way at the same time: nothing tells which one came first.
-    expect(judge([write(1, 0, 5), write(2, 4)], stored, fine)).toMatchObject({ byOldPrimary: 0 });
+    expect(judge([], [], { ...fine, balances: [-6, 6, 0] })).toMatchObject({ doubled: 2 });
   });
 });

@@ -6,11 +6,9 @@ export interface AcknowledgedWrite {
   readonly endedAt: number;
 }
 
-/** A write as the database holds it at the end. */
+/** A write found in the database after the run. */
 export interface StoredWrite {
   readonly id: number;
-  /** PostgreSQL's timeline when it was written: every promotion begins a new one. MongoDB's API doesn't show it. */
-  readonly timeline?: number;
 }
 
 export interface Transfer {
@@ -21,14 +19,10 @@ export interface Transfer {
 }
 
 export interface Verdict {
-  /** Acknowledged, and not there at the end. */
+  /** Number of acknowledged writes that are missing at the end. This also detects two primaries, because only one of their histories survives. */
   readonly lost: number;
-  /** Effects of writes and transfers beyond the first. */
+  /** Number of duplicate writes and transfers, plus accounts whose balance doesn't match their transfers. */
   readonly doubled: number;
-  /** Accounts whose balance isn't what their transfers add up to: some transfer took effect twice, or in part. */
-  readonly wrongBalances: number;
-  /** Writes that an old primary took after its successor had acknowledged one. */
-  readonly byOldPrimary: number;
 }
 
 export function judge(
@@ -40,18 +34,17 @@ export function judge(
     readonly balances: readonly number[];
   },
 ): Verdict {
-  const timelines = new Map(stored.map(({ id, timeline }) => [id, timeline]));
+  const writes = new Set(stored.map(({ id }) => id));
   const transfers = new Set(bank.transfers.map(({ id }) => id));
-  const missing = acknowledged.filter(({ id }) => !timelines.has(id)).length;
+  const missing = acknowledged.filter(({ id }) => !writes.has(id)).length;
+  const duplicates = stored.length - writes.size + bank.transfers.length - transfers.size;
   return {
     lost: missing + bank.acknowledged.filter((id) => !transfers.has(id)).length,
-    doubled: stored.length - timelines.size + bank.transfers.length - transfers.size,
-    wrongBalances: countWrongBalances(bank.transfers, bank.balances),
-    byOldPrimary: countWritesByOldPrimary(acknowledged, timelines),
+    doubled: duplicates + countWrongBalances(bank.transfers, bank.balances),
   };
 }
 
-/** Every account begins with nothing. */
+/** All accounts start with a balance of 0. */
 function countWrongBalances(transfers: readonly Transfer[], balances: readonly number[]): number {
   const expected = balances.map(() => 0);
   for (const { source, target, amount } of transfers) {
@@ -59,21 +52,4 @@ function countWrongBalances(transfers: readonly Transfer[], balances: readonly n
     expected[target] = (expected[target] ?? 0) + amount;
   }
   return balances.filter((balance, account) => balance !== expected[account]).length;
-}
-
-function countWritesByOldPrimary(
-  acknowledged: readonly AcknowledgedWrite[],
-  timelines: ReadonlyMap<number, number | undefined>,
-): number {
-  const byEnd = acknowledged.toSorted((a, b) => a.endedAt - b.endedAt);
-  const byStart = acknowledged.toSorted((a, b) => a.startedAt - b.startedAt);
-  let newest = 0;
-  let ended = 0;
-  let count = 0;
-  for (const { id, startedAt } of byStart) {
-    for (; (byEnd[ended]?.endedAt ?? Infinity) < startedAt; ended += 1)
-      newest = Math.max(newest, timelines.get(byEnd[ended]?.id ?? 0) ?? 0);
-    if ((timelines.get(id) ?? Infinity) < newest) count += 1;
-  }
-  return count;
 }

@@ -7,12 +7,8 @@ import { ACCOUNTS } from "./store-client.ts";
 import type { Contents, StoreClient } from "./store-client.ts";
 
 const SCHEMA = `
-  create table torture_write (
-    id bigint primary key,
-    -- A promotion begins a new timeline, which is the first part of a WAL file's name.
-    timeline int not null default ('x' || left(pg_walfile_name(pg_current_wal_insert_lsn()), 8))::bit(32)::int,
-    sent_at float8 not null
-  );
+  drop table if exists torture_write, torture_transfer, torture_account;
+  create table torture_write (id bigint primary key, sent_at float8 not null);
   create table torture_transfer (id bigint primary key, source int not null, target int not null, amount int not null);
   create table torture_account (id int primary key, balance bigint not null);
   insert into torture_account select n, 0 from generate_series(0, ${ACCOUNTS - 1}) n`;
@@ -32,15 +28,15 @@ export function openPostgresqlClient(urls: StoreUrls): StoreClient {
   const readOnly = openPool(urls.readOnly);
   return {
     prepare: async () => {
-      await readWrite.query(SCHEMA);
+      await withClient(urls.readWrite, (client) => client.query(SCHEMA));
     },
     write: (id, sentAt) =>
       write("insert into torture_write (id, sent_at) values ($1, $2) on conflict do nothing", [id, sentAt]),
     transfer: ({ id, source, target, amount }) => write(TRANSFER, [id, source, target, amount]),
     has: async (id) => (await readWrite.query("select from torture_write where id = $1", [id])).rowCount !== 0,
     newestReadOnly: async () =>
-      (await readOnly.query<{ max: number | null }>("select max(sent_at) from torture_write")).rows[0]?.max ?? 0,
-    readAll: () => readAll(urls.readWrite),
+      (await readOnly.query<{ max: number | null }>("select max(sent_at) from torture_write")).rows[0]?.max ?? Infinity,
+    readAll: () => withClient(urls.readWrite, readAll),
     close: async () => {
       await Promise.all([pool, readWrite, readOnly].map((each) => each.end()));
     },
@@ -54,7 +50,7 @@ function openPool(connectionString: string): pg.Pool {
   return pool;
 }
 
-/** The code that the guide gives to application developers, so that it is tried here, too. */
+/** Loads the sample code from the guide, so that it is tested too. */
 function loadGuide(connectionString: string): { readonly write: Write; readonly pool: pg.Pool } {
   const page = readFileSync(new URL("../../../../docs/guide/write-safely.md", import.meta.url), "utf8");
   const code = /```js\nimport pg from "pg";\n([^]*?)```/.exec(page)?.[1];
@@ -66,16 +62,21 @@ function loadGuide(connectionString: string): { readonly write: Write; readonly 
   return open(pg, connectionString);
 }
 
-async function readAll(connectionString: string): Promise<Contents> {
-  const client = new pg.Client({ connectionString, connectionTimeoutMillis: 2000 });
+async function readAll(client: pg.Client): Promise<Contents> {
+  await client.query("begin isolation level repeatable read");
+  const stored = await client.query<{ id: number }>("select id::int from torture_write");
+  const transfers = await client.query<Transfer>("select id::int, source, target, amount from torture_transfer");
+  const accounts = await client.query<{ balance: number }>("select balance::int from torture_account order by id");
+  return { stored: stored.rows, transfers: transfers.rows, balances: accounts.rows.map(({ balance }) => balance) };
+}
+
+/** For steps before and after the faults, which must not fail because the machine is busy. */
+async function withClient<T>(connectionString: string, work: (client: pg.Client) => Promise<T>): Promise<T> {
+  const client = new pg.Client({ connectionString, connectionTimeoutMillis: 60_000 });
   client.on("error", () => undefined);
   await client.connect();
   try {
-    await client.query("begin isolation level repeatable read");
-    const stored = await client.query<{ id: number; timeline: number }>("select id::int, timeline from torture_write");
-    const transfers = await client.query<Transfer>("select id::int, source, target, amount from torture_transfer");
-    const accounts = await client.query<{ balance: number }>("select balance::int from torture_account order by id");
-    return { stored: stored.rows, transfers: transfers.rows, balances: accounts.rows.map(({ balance }) => balance) };
+    return await work(client);
   } finally {
     await client.end();
   }

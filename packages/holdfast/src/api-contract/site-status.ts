@@ -12,13 +12,13 @@ export interface SiteStatus {
   /** Current DNS answers, by name. */
   readonly answers: Readonly<Record<string, readonly string[]>>;
   readonly stores: readonly StoreStatus[];
-  /** How this site reaches the other voters with its logins, by name. Absent from controllers older than this field. */
+  /** Connection state of each other voter, by name. Older controllers omit this field. */
   readonly voters?: Readonly<Record<string, VoterContact>>;
   /** Members of MongoDB replica sets at this site. Absent if there are none. */
   readonly replicaSetMembers?: readonly ReplicaSetMember[];
 }
 
-/** A member of a MongoDB replica set, as it describes itself. MongoDB elects the primary, not holdfast. */
+/** The self-reported state of a MongoDB replica set member. MongoDB elects the primary, not holdfast. */
 export interface ReplicaSetMember {
   readonly store: string;
   /** `host:port`, which identifies a member in its set. */
@@ -55,7 +55,9 @@ export interface StoreStatus {
   readonly durability?: "replicated" | "local-only" | "blocked";
   /** Remaining lease time in milliseconds; reported by the primary only. */
   readonly leaseMs?: number;
-  /** The sites that have every acknowledged commit, besides the primary: each could take over. */
+  /** TTL of the lease in milliseconds, while late renewals have made it longer than `lease.ttl` in the fleet file. */
+  readonly extendedTtlMs?: number;
+  /** Standbys that have every acknowledged commit and could take over. */
   readonly syncStandbys: readonly string[];
   /** WAL lag of each standby in bytes; reported by the primary only. */
   readonly lag: Readonly<Record<string, number>>;
@@ -63,7 +65,7 @@ export interface StoreStatus {
   readonly streaming?: boolean;
   /** WAL position of this site's database, if known. */
   readonly position?: string;
-  /** Folders on this site's volume with writes that no other server has; only a person deletes them. */
+  /** Folders on this site's volume with writes that no other server has. They are never deleted automatically. */
   readonly setAside?: readonly string[];
   /** Latest rotation state that this site's database has loaded (site-secrets). Absent before the first rotation. */
   readonly rotation?: string;
@@ -79,7 +81,7 @@ export interface StoreStatus {
   };
   /** When the primary last changed; absent until the register was read. */
   readonly since?: string;
-  /** Since when commits exist at one site only; reported by the primary. */
+  /** When commits stopped being replicated; reported by the primary. */
   readonly aloneSince?: string;
   /** The switchover in progress. */
   readonly switchover?: { readonly to: string; readonly reason: string };
@@ -93,11 +95,10 @@ export interface KeptStatus extends SiteStatus {
   readonly writtenAt: string;
 }
 
-/** Where the status is kept. */
 export const statusConfigMap = { namespace: "holdfast-system", name: "holdfast-status" } as const;
 export const statusKey = "status.json";
 
-/** Returns the status in its ConfigMap; undefined if no controller has written one that can be read. */
+/** Parses the status in a ConfigMap. Returns undefined if it is missing or invalid. */
 export function statusIn(configMap: Manifest | undefined): SiteStatus | undefined {
   const text = (configMap?.["data"] as Readonly<Record<string, string>> | undefined)?.[statusKey];
   if (text === undefined) return undefined;
@@ -109,7 +110,7 @@ export function statusIn(configMap: Manifest | undefined): SiteStatus | undefine
   }
 }
 
-/** A controller writes its status every 10 s. If three writes are missing, it is gone, or can't reach its API server. */
+/** A controller writes its status every 10 s. Three missed writes mean that it is down or can't reach its API server. */
 export const SILENT_AFTER_MS = 30_000;
 
 /** Returns when the API server last stored the status, in Unix milliseconds on its own clock. The status's age depends on no other clock. */

@@ -11,9 +11,9 @@ export type StoreRequest = OperatorRequest;
 export interface StoreAnswer {
   /** ID of the request. */
   readonly id: string;
-  /** `waiting`: nothing was done yet. `accepted`: it is being done. The others are final. */
+  /** `waiting`: not started. `accepted`: in progress. The other states are final. */
   readonly state: "waiting" | "accepted" | "refused" | "done" | "failed";
-  /** What happened, or why not. */
+  /** The result, or the reason for a failure. */
   readonly message: string;
   /** ISO 8601, on the site's clock. */
   readonly at: string;
@@ -37,7 +37,7 @@ export function parseStoreRequest(
   const { id, kind, to, reason, acceptDataLoss, beyondRpo, force, at } = request;
   if (kind !== "switchover" && kind !== "failover") return err("`kind` is neither switchover nor failover");
   if (!isText(id) || !isText(to) || !isText(reason) || !isText(at))
-    return err("`id`, `to`, `reason` and `at` are text");
+    return err("`id`, `to`, `reason` and `at` must be strings");
   const parsed: StoreRequest = {
     id,
     kind,
@@ -53,7 +53,7 @@ export function parseStoreRequest(
   return ok({ request: parsed, ...(answer?.id === id && { answer }) });
 }
 
-/** A person may write it by hand, and it is kept in the register. */
+/** Length limit for user-supplied text, which is stored in the register. */
 const LONGEST_TEXT = 1000;
 
 function isText(value: unknown): value is string {

@@ -6,8 +6,8 @@ export interface LimitedConnection {
 }
 
 /**
- * Keeps a server reachable while a client holds idle connections. A new connection is always accepted; the connection that has been idle longest is
- * closed instead. A client with more than its share loses its own.
+ * Keeps a server reachable while clients hold idle connections. At the limit, a new connection evicts the longest idle one. A client above the
+ * per-client limit evicts one of its own.
  */
 export class ConnectionLimit {
   readonly #total: number;
@@ -31,7 +31,7 @@ export class ConnectionLimit {
     quietest[0].destroy();
   }
 
-  /** It has sent a request. */
+  /** Marks a connection as recently used. */
   touch(connection: LimitedConnection): void {
     const client = this.#open.get(connection);
     if (client === undefined) return;

@@ -56,7 +56,7 @@ export const problemCodes = {
   "secret-site-unreachable": {
     meaning:
       "A password must be the same at several sites. The sites that responded don't have it, but another one may.",
-    remedy: "Repeat the command when the site in the message is reachable.",
+    remedy: "Run the command again when the site is reachable.",
   },
   "secret-differs": {
     meaning: "Two sites have different values for a password that must be the same.",
@@ -126,7 +126,7 @@ export const problemCodes = {
   "lab-ended": { meaning: "The lab was stopped while a command waited for it.", remedy: "Start it again." },
   "lab-site-unknown": { meaning: "The lab has no site with this name.", remedy: "Use a site that the message lists." },
   "lab-pod-unknown": {
-    meaning: "No pod of this site has a name that starts like this.",
+    meaning: "No pod name at this site starts with this prefix.",
     remedy: "Use a pod that the message lists.",
   },
   "lab-outdated": {

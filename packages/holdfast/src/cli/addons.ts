@@ -10,7 +10,7 @@ import type { Manifest, ObjectReference } from "../ports/index.ts";
 import type { SitePlan, TargetSite } from "../rollout/index.ts";
 import type { FleetPlaces, Place } from "./site-clusters.ts";
 
-/** Renders the cluster add-ons that the fleet file has holdfast install at a site, with the `helm` program. */
+/** Renders a site's cluster add-ons with `helm`. */
 export function addonLoader({
   fleet,
   document,
@@ -30,7 +30,7 @@ export function addonLoader({
       );
       return renderAddon(fleet, member, { ...addon, manifests: manifests.map(fillIn) }, objects);
     });
-    // Several of them may share a namespace.
+    // Several add-ons may share a namespace.
     const byText = new Map(
       (await Promise.all(rendered)).flat().map((manifest) => [JSON.stringify(manifest), manifest]),
     );
@@ -38,7 +38,7 @@ export function addonLoader({
   };
 }
 
-/** An add-on that was taken off the fleet file's list, and still runs. */
+/** An add-on that was removed from the fleet file but is still running. */
 export interface LeftAddon {
   readonly site: SiteName;
   readonly addon: string;
@@ -48,7 +48,10 @@ export interface LeftAddon {
 
 const WORKLOADS = ["Deployment", "DaemonSet", "StatefulSet"].map((kind) => ({ apiVersion: "apps/v1", kind }));
 
-/** Webhooks first, because they would block changes when their pods are gone. Definitions and volumes aren't among them: deleting those deletes the data of others. */
+/**
+ * Webhooks come first, because they would block changes once their pods are gone. CRDs and volumes are excluded, because they may hold other
+ * applications' data.
+ */
 const REMOVED_KINDS =
   "validatingwebhookconfigurations,mutatingwebhookconfigurations,apiservices,deployments,daemonsets,statefulsets,jobs,cronjobs,services,ingressclasses,poddisruptionbudgets,configmaps,serviceaccounts,roles,rolebindings,clusterroles,clusterrolebindings";
 

@@ -8,7 +8,13 @@ import { printChange } from "./print-change.ts";
 import { capture, runCaptured } from "./testing/run-captured.ts";
 import { SimulatedPlaces } from "./testing/simulated-places.ts";
 
-const wish: Wish = { store: "ratings-db", kind: "switchover", to: "portland", reason: "maintenance", timeoutMs: 5000 };
+const wish: Wish = {
+  store: "ratings-db",
+  kind: "switchover",
+  to: "portland",
+  reason: "maintenance",
+  timeoutMs: 60_000,
+};
 const failover: Wish = { ...wish, kind: "failover", reason: "seattle burned" };
 const leads = { primary: "seattle", term: 5, phase: "serving", role: "primary", syncStandbys: ["portland"] } as const;
 const accepted = {
@@ -100,7 +106,10 @@ describe("holdfast switchover", () => {
   });
 
   it("does not wait for ever for what was taken on, nor for what another request replaced", async () => {
-    const [slow] = await Promise.all([ask({ ...wish, timeoutMs: 300 }), places.controllerAnswers("seattle", accepted)]);
+    const [slow] = await Promise.all([
+      ask({ ...wish, timeoutMs: 1500 }),
+      places.controllerAnswers("seattle", accepted),
+    ]);
     expect(slow).toContain("failed: accepted, but still running when the timeout expired");
     const replaced = async () => {
       await new Promise((resolve) => setTimeout(resolve, 50));

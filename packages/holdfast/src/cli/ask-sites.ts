@@ -12,7 +12,7 @@ export interface Silence {
   readonly lastedMs: number;
 }
 
-/** A site that returned nothing to a command. */
+/** A site that a command got no result from. */
 export interface LostSite {
   readonly site: SiteName;
   /**
@@ -23,7 +23,7 @@ export interface LostSite {
   readonly reason: string;
 }
 
-/** What a site reports, or why it reports nothing. */
+/** A site's status, or the reason why it is unavailable. */
 export interface SiteAnswer {
   readonly place: Place;
   readonly status?: SiteStatus;
@@ -35,10 +35,10 @@ export interface SiteAnswer {
   readonly lost?: LostSite;
 }
 
-/** A slower site must not delay the others. */
+/** Timeout, so that a slow site doesn't delay the others. */
 export const ANSWER_MS = 2000;
 
-/** Asks all sites at the same time. */
+/** Reads the status of all sites concurrently. */
 export function askSites(places: readonly Place[]): Promise<readonly SiteAnswer[]> {
   return Promise.all(places.map(askSite));
 }
@@ -102,8 +102,7 @@ export function noneResponds(lost: readonly LostSite[]): HoldfastError {
     return new HoldfastError([{ code: "fleet-not-deployed", message: `no site reports (${reasons})`, hint }]);
   }
   if (has("refused") && !has("unreachable")) {
-    const hint =
-      "Log in again. A login without a permission needs the role that `holdfast render --only access` writes.";
+    const hint = "Log in again. If a permission is missing, use the role that `holdfast render --only access` writes.";
     return new HoldfastError([
       { code: "cluster-refused", message: `every cluster refused your login (${reasons})`, hint },
     ]);

@@ -1,7 +1,7 @@
 import type { ArchiveStatus, BackupStatus } from "../ports/index.ts";
 import type { StoreBackups } from "./backup-status.ts";
 
-/** A backup program reports every 15 seconds. The rest allows for clocks that differ. */
+/** A backup program reports every 15 seconds. The margin allows for clock skew. */
 const STALE_MS = 120_000;
 
 export interface BackupLine {
@@ -47,7 +47,7 @@ function rehearsalLines({ site, rehearsal }: BackupStatus): readonly string[] {
 
 /** One block per archive: the times that can be restored, and current problems. */
 export function formatBackups(stores: readonly StoreBackups[], now: Date): string {
-  if (stores.length === 0) return "The fleet file plans no backups of a PostgreSQL store.\n";
+  if (stores.length === 0) return "The fleet file configures no PostgreSQL backups.\n";
   return stores
     .map(({ store, sites }) => {
       const lines = sites.flatMap(({ place, status, lost }) =>

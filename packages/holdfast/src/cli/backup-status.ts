@@ -9,7 +9,7 @@ import { lostSite, noneResponds, withCluster } from "./ask-sites.ts";
 import type { LostSite } from "./ask-sites.ts";
 import type { FleetPlaces, Place } from "./site-clusters.ts";
 
-/** What the backup program of a site reports, or why it reports nothing. */
+/** A site's backup status, or the reason why it is unavailable. */
 export interface SiteBackups {
   readonly place: Place;
   readonly status?: BackupStatus;

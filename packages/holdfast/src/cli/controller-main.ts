@@ -14,15 +14,15 @@ import { Controller, parseControllerConfig } from "../controller/index.ts";
 import type { ControllerConfig } from "../controller/index.ts";
 
 /**
- * The controller's process: chooses the real outside, runs until SIGTERM or SIGINT, exits 0. Environment:
- *   CONFIG_FILE   what to be (rendered); default /etc/holdfast/config.json
- *   KUBECONFIG    the cluster; default: the one this pod runs in, by its service account
- *   POD_NAME      tells the site's controllers apart; default: the host's name
+ * The controller's entry point. Sets up the real adapters, and exits with 0 on SIGTERM or SIGINT. Environment:
+ *   CONFIG_FILE   rendered configuration; default /etc/holdfast/config.json
+ *   KUBECONFIG    the cluster; default: the one this pod runs in, using its service account
+ *   POD_NAME      identifies this replica; default: the host name
  *   POD_IP        the address to serve on; default: all
  *   DNS_PORT      default 53          HTTP_PORT  default 8081
- *   CONTACTS_FILE instead of all that: try the connections that it lists, print what came of them as JSON, and end
+ *   CONTACTS_FILE if set, only test the listed connections, print the results as JSON, and exit
  *   PROBES_PORT   for the kubelet, so that no other client can use up its connections; default 8082
- *   CONTAINER_ROOT  where a pod's volumes appear when that is not `/`
+ *   CONTAINER_ROOT  root of the pod's volume mounts, if it isn't `/`
  */
 const env = process.env;
 const CONTACT_MS = 3000;

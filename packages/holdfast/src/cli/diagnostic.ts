@@ -25,7 +25,7 @@ export function diagnosticOfFinding({ rule, ...finding }: Finding): Diagnostic {
   return { code: rule, ...finding };
 }
 
-/** What `--format json` prints for each. */
+/** Converts a diagnostic for `--format json`. */
 export function diagnosticJson(diagnostic: Diagnostic): object {
   const { severity, code, message, hint, path, at, related, requirements } = diagnostic;
   return { severity, code, message, hint, path, ...at, related, requirements };

@@ -16,7 +16,7 @@ const pages = ["README.md", "images/README.md", ...filesBelow("docs", ".md")].fi
 );
 
 describe("the examples in the documentation", () => {
-  it("are command lines that holdfast accepts", { timeout: 120_000 }, async () => {
+  it("are command lines that holdfast accepts", async () => {
     const refused: string[] = [];
     for (const page of pages) {
       for (const { words, isMention } of commandLines(read(page))) {
@@ -32,7 +32,7 @@ describe("the examples in the documentation", () => {
     expect(texts.filter((text) => !isKubernetesObject(parse(text)) && !isFragment(parse(text)))).toEqual([]);
   });
 
-  it("show only phrases that the programs still contain", { timeout: 60_000 }, () => {
+  it("show only phrases that the programs still contain", () => {
     const code = ["packages/holdfast/src", "packages/postgres-agent/src"]
       .flatMap((folder) => filesBelow(folder, ".ts"))
       .filter((file) => !/\.test\.ts$|\/core\/render\//.test(file))

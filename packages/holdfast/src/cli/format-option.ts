@@ -1,6 +1,6 @@
 import { Option } from "commander";
 
-/** The option of all commands that have output for programs. */
+/** The `--format` option of commands with machine-readable output. */
 export function formatOption(): Option {
   return new Option("--format <format>", "output format").choices(["text", "json"]).default("text");
 }

@@ -12,7 +12,7 @@ const WIDEST_LINE = 160;
 const LONGEST_LOOKED_AT = 4_000;
 
 /**
- * Diagnostics for people, each with the lines it is about:
+ * Formats diagnostics with their source lines:
  *
  *   error[unknown-key]: unknown key "replica"
  *     --> holdfast.yaml:49:7

@@ -60,7 +60,7 @@ function isUnexpected(error: unknown): boolean {
   );
 }
 
-/** An aborted signal rejects whatever waits for it. */
+/** True if the error came from an aborted signal. */
 function wasInterrupted(error: unknown): boolean {
   return error instanceof Error && error.name === "AbortError";
 }

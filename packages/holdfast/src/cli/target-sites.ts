@@ -175,7 +175,7 @@ export async function planFleet(
   const { site: names, only, format } = options;
   if (format === "text") for (const notice of found.lab?.notices ?? []) terminal.err(`In this lab, ${notice}.\n`);
   const { signal } = new AbortController();
-  // A lab has its own ingress, and can't run container images of others.
+  // A lab has its own ingress, and can't run third-party images.
   const addons = includes(only, "addons") && found.lab === undefined ? addonLoader(found) : undefined;
   const targets = await findTargets(found, names, options, addons);
   const observed = await planTargets(targets, signal);

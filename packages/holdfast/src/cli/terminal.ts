@@ -1,7 +1,7 @@
 import type { Colors } from "picocolors/types";
 import pc from "picocolors";
 
-/** Output of a command: two streams, whether a person watches, and the exit code. */
+/** A command's output streams, their terminal settings, and the exit code. */
 export interface Terminal {
   out(text: string): void;
   err(text: string): void;

@@ -1,6 +1,6 @@
 import { hostname, userInfo } from "node:os";
 
-/** Returns the name of the account that runs the command. A container's account often has a number only. */
+/** Returns the current user's name. In a container, the user often has only a UID. */
 export function userName(): string {
   try {
     return userInfo().username;

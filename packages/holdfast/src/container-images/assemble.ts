@@ -15,7 +15,7 @@ export interface Assembly {
   /** Image with PostgreSQL, for the recipes that need it. */
   readonly postgresBase: ImageSource;
   readonly platforms: readonly Platform[];
-  /** Where the bundles are. */
+  /** Folder with the bundles. */
   readonly dist: string;
 }
 

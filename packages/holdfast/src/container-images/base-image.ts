@@ -4,23 +4,23 @@ import type { Content, Descriptor, ImageConfig, ImageIndex, ImageManifest, Platf
 /** Where images are read from: a repository of a registry, or a file. */
 export interface ImageSource {
   readonly name: string;
-  /** The manifest or index that was named. */
+  /** Returns the manifest or index that the reference points to. */
   top(): Promise<Content>;
   manifest(digest: string): Promise<Content>;
   blob(descriptor: Descriptor): Promise<Uint8Array>;
-  /** As HOST/PATH, where it is one of a registry. */
+  /** HOST/PATH, if the source is a registry. */
   readonly repository?: string;
 }
 
 export interface BaseImage {
-  /** Where it was found, unless that is a file of this machine. */
+  /** Image reference. Absent for a local file. */
   readonly name?: string;
   readonly digest: string;
   readonly config: ImageConfig;
   readonly layers: readonly Content[];
 }
 
-/** The option with which a user chose the image or can choose another one. */
+/** The command-line option that selects the base image. */
 type BaseOption = "--base" | "--postgres-base";
 
 /** Finds the image for a platform. Its layers are read later, and only if they must be copied. */
@@ -47,7 +47,7 @@ function unreachableBase({ name, repository }: ImageSource, option: BaseOption, 
   const [{ code, message, hint = "" }] = error.problems;
   if (!code.startsWith("registry-")) return error;
   const [, image = "", title = ""] = /(([^/:@]+)[^/]*)$/.exec(name) ?? [];
-  const other = `Or name a copy that this machine can read: ${option} registry.example/mirror/${image}, or a file: ${option} ./${title}.tar (written elsewhere with: skopeo copy docker://${name} oci-archive:${title}.tar)`;
+  const other = `Or use a reachable mirror: ${option} registry.example/mirror/${image}, or a file: ${option} ./${title}.tar (written elsewhere with: skopeo copy docker://${name} oci-archive:${title}.tar)`;
   return new HoldfastError(
     [{ code, message: `can't read the base image ${name}: ${message}`, hint: `${hint} ${other}`.trim() }],
     { cause: error },
@@ -64,7 +64,7 @@ async function search(
   if ("manifests" in document) {
     for (const descriptor of document.manifests) {
       if (descriptor.platform && !fits(descriptor.platform, platform)) {
-        // Build records are listed under "unknown".
+        // Build attestations have the platform "unknown".
         if (descriptor.platform.os !== "unknown") seen.push(platformName(descriptor.platform));
         continue;
       }

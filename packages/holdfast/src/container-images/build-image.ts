@@ -10,7 +10,7 @@ import type { Recipe } from "./recipes.ts";
 /** An image for one or more platforms, each with a software bill of materials (SBOM). */
 export interface BuiltImage {
   readonly name: string;
-  /** What a tag names: the manifest, or the index over several platforms. */
+  /** The tag's target: a manifest, or a multi-platform index. */
   readonly top: Content;
   readonly platforms: readonly Artifact[];
   /** SBOMs. Each refers to its image manifest as its subject. */
@@ -60,7 +60,7 @@ export function buildPlatform(recipe: Recipe, base: BaseImage, platform: Platfor
   return { manifest: jsonContent(mediaTypes.manifest, manifest, { platform }), blobs: [described, ...contents] };
 }
 
-/** Joins the platforms of an image. One alone needs no index. */
+/** Combines the platforms of an image. A single platform needs no index. */
 export function joinPlatforms(recipe: Recipe, images: readonly PlatformImage[], dist: string): BuiltImage {
   const manifests = images.map(({ artifact }) => artifact.manifest);
   const index: ImageIndex = {
@@ -79,7 +79,7 @@ export function joinPlatforms(recipe: Recipe, images: readonly PlatformImage[], 
 
 const LIST_TYPE = "application/vnd.cyclonedx+json";
 
-/** A manifest that ties a document to the image that it describes. */
+/** Creates a manifest that attaches a document to an image. */
 function attachment(document: object, { descriptor: { mediaType, digest, size } }: Content): Artifact {
   const content = jsonContent(LIST_TYPE, document);
   const empty = jsonContent(mediaTypes.empty, {});

@@ -6,7 +6,7 @@ import { pack } from "tar-stream";
 import { contentOf, digestOf, mediaTypes } from "./oci.ts";
 import type { Content } from "./oci.ts";
 
-/** A file of an image, by its path without the leading slash. */
+/** A file in an image. Its path has no leading slash. */
 export type LayerFile =
   | { readonly path: string; readonly content: Uint8Array; readonly executable?: boolean }
   | { readonly path: string; readonly linkTo: string }
@@ -14,13 +14,13 @@ export type LayerFile =
 
 export interface Layer {
   readonly content: Content;
-  /** The digest of the archive before its compression, by which an image's configuration names it. */
+  /** Digest of the uncompressed archive, as used in the image configuration. */
   readonly diffId: string;
 }
 
 /**
- * Packs files into a layer. The same files always give the same bytes: sorted, owned by root, dated 1970. The compression is
- * fflate's, because that of Node depends on the processor and on Node's version. Level 1 costs 4 % in size, and a third of the time.
+ * Packs files into a reproducible layer: sorted, owned by root and dated 1970. Uses fflate, because Node's compressed output varies by
+ * processor and version. Level 1 is 4 % larger but takes a third of the time.
  */
 export async function packLayer(files: readonly LayerFile[]): Promise<Layer> {
   const archive = pack();
@@ -39,7 +39,7 @@ export async function packLayer(files: readonly LayerFile[]): Promise<Layer> {
   return { content: contentOf(mediaTypes.gzipLayer, gzipSync(tar, { level: 1, mtime: 0 })), diffId: digestOf(tar) };
 }
 
-/** All files below a folder. Symbolic links are left out: npm's packages have none, so whether there are any depends on the machine. */
+/** Lists the files below a folder. Skips symbolic links: npm packages have none, so they are specific to this machine. */
 export function filesBelow(folder: string, to: string): readonly LayerFile[] {
   return readdirSync(folder, { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile())

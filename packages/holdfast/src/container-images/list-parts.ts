@@ -5,7 +5,7 @@ import type { BaseImage } from "./base-image.ts";
 import type { Artifact, Platform } from "./oci.ts";
 import type { Recipe } from "./recipes.ts";
 
-/** An image for one platform. `bases`: what it was built on, and what its Node.js comes from if that is another image. */
+/** An image for one platform. `bases`: its base image, and the image that provides Node.js if that differs. */
 export interface PlatformImage {
   readonly platform: Platform;
   readonly bases: readonly BaseImage[];

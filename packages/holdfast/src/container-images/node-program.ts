@@ -5,10 +5,10 @@ import type { BaseImage } from "./base-image.ts";
 import type { LayerFile } from "./layer.ts";
 import { readTarEntry } from "./tar-entry.ts";
 
-/** Where the official image of Node.js has it. */
+/** Path of the binary in the official Node.js image. */
 const PATH = "usr/local/bin/node";
 
-/** Reads the Node.js program of an image, to add it to an image on another base. */
+/** Extracts the Node.js binary from an image, to add it to another base. */
 export async function findNode({ name = "the base image", layers }: BaseImage): Promise<LayerFile> {
   // Later layers replace files of earlier ones.
   for (const { descriptor, read } of layers.toReversed()) {

@@ -57,15 +57,15 @@ export interface ImageConfig extends Platform {
   readonly history?: readonly { readonly created?: string; readonly created_by?: string }[];
 }
 
-/** Bytes with their digest. Layers of a base image are read only if they must be copied, and then whole: a broken transfer is repeated. */
+/** A blob and its digest. Base layers are read only if they must be copied, and are buffered so that a transfer can be retried. */
 export interface Content {
   readonly descriptor: Descriptor;
   readonly read: () => Promise<Uint8Array>;
-  /** The repository that it was found in, as HOST/PATH: a push to the same host can mount it from there. */
+  /** Source repository, as HOST/PATH. A push to the same host can mount the blob from there. */
   readonly repository?: string;
 }
 
-/** A manifest with what it refers to. Push the blobs first: a registry refuses a manifest with missing parts. */
+/** A manifest and its blobs. Push the blobs first, because a registry rejects a manifest with missing blobs. */
 export interface Artifact {
   readonly manifest: Content;
   readonly blobs: readonly Content[];

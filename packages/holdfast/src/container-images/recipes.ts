@@ -4,7 +4,7 @@ import { HoldfastError } from "../base/index.ts";
 import { fileAt, filesBelow } from "./layer.ts";
 import type { LayerFile } from "./layer.ts";
 
-/** Node's long-term release on Debian. */
+/** Node.js LTS on Debian. */
 export const BASE_IMAGE = "docker.io/library/node:24.24.0-bookworm-slim";
 /** The official image on Debian. It has the libraries that Node needs. */
 export const POSTGRES_IMAGE = "docker.io/library/postgres:18.6-trixie";
@@ -13,13 +13,13 @@ export const POSTGRES_IMAGE = "docker.io/library/postgres:18.6-trixie";
 export interface Recipe {
   readonly name: string;
   readonly title: string;
-  /** The bundle that it starts, by its name in `dist`. */
+  /** File name of the entry point in `dist`. */
   readonly program: string;
   readonly ports: readonly string[];
-  /** More of `dist`: a folder, or files by a name that begins as given and ends in `.js`. */
+  /** Additional content from `dist`: a folder, or `.js` files with a given prefix. */
   readonly folder?: string;
   readonly chunks?: string;
-  /** True for an image on PostgreSQL's base, which gets Node.js from the other one. */
+  /** True if the image is based on PostgreSQL, with Node.js copied from the Node.js base image. */
   readonly postgresql?: true;
 }
 
@@ -60,10 +60,10 @@ export const recipes: readonly Recipe[] = [
   },
 ];
 
-/** The files that an image has beside its base and Node.js. */
+/** Returns the files that an image adds to its base, except Node.js. */
 export function filesOf({ program, folder, chunks }: Recipe, dist: string): readonly LayerFile[] {
   return [
-    // Node reads here that the bundles are modules.
+    // Makes Node load the bundles as ES modules.
     { path: "app/package.json", content: Buffer.from('{ "type": "module" }\n') },
     fileAt(licenceBeside(dist), "app/LICENSE"),
     fileAt(join(dist, "third-party-licenses.txt"), "app/third-party-licenses.txt"),
@@ -75,7 +75,7 @@ export function filesOf({ program, folder, chunks }: Recipe, dist: string): read
   ];
 }
 
-/** In the npm package it is beside `dist`, in the repository at the root. */
+/** Finds LICENSE: next to `dist` in the npm package, or at the root of the repository. */
 function licenceBeside(dist: string): string {
   const places = [join(dist, "../LICENSE"), join(dist, "../../../LICENSE")];
   const found = places.find((path) => existsSync(path));
@@ -83,7 +83,7 @@ function licenceBeside(dist: string): string {
   throw new HoldfastError([
     {
       code: "image-part-missing",
-      message: `holdfast's LICENSE isn't beside ${dist}`,
+      message: `holdfast's LICENSE wasn't found next to ${dist}`,
       hint: "Install holdfast again: npm install holdfast",
     },
   ]);

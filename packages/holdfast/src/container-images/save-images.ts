@@ -8,15 +8,15 @@ import type { BuiltImage } from "./build-image.ts";
 import { mediaTypes } from "./oci.ts";
 import type { Content, ImageIndex } from "./oci.ts";
 
-/** An image and the name under which a cluster asks for it. */
+/** An image and the reference that clusters pull it by. */
 export interface NamedImage {
   readonly reference: string;
   readonly image: BuiltImage;
 }
 
 /**
- * Writes images to a tar that is an OCI layout and a Docker archive at once, so that `ctr images import`, `docker load`, `podman load` and
- * `skopeo copy` read it. The file appears under its name when it is complete.
+ * Atomically writes a tar file that is both an OCI layout and a Docker archive, for `ctr images import`, `docker load`, `podman load` and
+ * `skopeo copy`.
  */
 export async function saveImages(file: string, images: readonly NamedImage[]): Promise<void> {
   const part = `${file}.part`;
@@ -67,7 +67,7 @@ function writeEntry(archive: Pack, name: string, bytes: Uint8Array): Promise<voi
       if (error) reject(error);
       else resolve();
     });
-    // Without a listener, the error of an entry that was cut off would end the process.
+    // Without a listener, an error from a truncated entry would crash the process.
     entry.on("error", reject);
   });
 }
@@ -91,7 +91,7 @@ function indexOf(images: readonly NamedImage[]): ImageIndex {
   };
 }
 
-/** Manifest for `docker load` before version 25. It supports only one platform, so it has the first. */
+/** Manifest for `docker load` before version 25. The format supports only one platform, so the first is used. */
 function dockerManifest(images: readonly NamedImage[]): readonly object[] {
   return images.flatMap(({ reference, image: { platforms } }) =>
     platforms.slice(0, 1).map(({ blobs: [config, ...layers] }) => ({

@@ -5,7 +5,7 @@ import type { ClientOptions } from "./registry/client.ts";
 import { parseReference } from "./registry/reference.ts";
 import { Repository } from "./registry/repository.ts";
 
-/** Takes a path (`./base.tar`, `/media/base`) for an OCI layout, anything else for an image's name in a registry. */
+/** Treats a path (`./base.tar`, `/media/base`) as an OCI layout, and anything else as a registry image reference. */
 export function imageSource(base: string, options: ClientOptions): ImageSource {
   if (/^\.{0,2}\//.test(base) || base.endsWith(".tar")) return layoutSource(base);
   const { host, path, version } = parseReference(base);

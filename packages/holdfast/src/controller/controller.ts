@@ -29,7 +29,7 @@ import { Steering } from "./steering.ts";
 import { observeLease } from "./store/observe-lease.ts";
 import { StoreLoops } from "./store/store-loops.ts";
 
-/** The controller's connections to the outside. `nameServer` is absent if another provider answers DNS. */
+/** The controller's external dependencies. `nameServer` is absent if another provider serves DNS. */
 export interface ControllerPorts {
   /** Unique among the site's controllers: the pod's name. */
   readonly identity: string;
@@ -46,10 +46,10 @@ export interface ControllerPorts {
   readonly log: Log;
 }
 
-/** How long the start waits for the stored status. DNS answers must not depend on a slow API server. */
+/** Timeout for reading the stored status at startup, and then for the leases. DNS answers must not depend on a slow API server. */
 const RESTORE_MS = 2000;
 const RETRY_MS = 500;
-/** Changes trigger the loops, so there is usually nothing to wait for. */
+/** Idle interval. Changes trigger the loops immediately. */
 const NOTHING_AHEAD_MS = 60_000;
 
 /**
@@ -70,7 +70,8 @@ export class Controller {
   readonly #replicaSets: ReplicaSetWatch;
   readonly #statusChanged = new Notifier();
   readonly #steeringChanged = new Notifier();
-  #ready = false;
+  /** From then on, this replica is ready even without the leases. */
+  #readyAt = Infinity;
 
   constructor(config: ControllerConfig, ports: ControllerPorts) {
     const { fleet, site: self } = config;
@@ -107,11 +108,11 @@ export class Controller {
     );
   }
 
-  /** Resolves when the signal aborts and everything has ended. */
+  /** Resolves after the signal aborts and all loops have stopped. */
   async run(signal: AbortSignal): Promise<void> {
     await this.#restore(signal);
     this.#steer();
-    this.#ready = true;
+    this.#readyAt = this.#ports.clock.now() + RESTORE_MS;
     const { clock, log, cluster } = this.#ports;
     const reporter = new StatusReporter(cluster, clock, () => this.status());
     const report: Loop = {
@@ -129,7 +130,7 @@ export class Controller {
       retryMs: RETRY_MS,
       notifier: this.#steeringChanged,
       reconcile: () => {
-        // Read this before steering. In the other order, a site that gets in sync in between would be missed until the next turn.
+        // Read this before steering. Otherwise a site that catches up in between would be missed until the next iteration.
         const restMs = this.#sync.nextChangeMs() ?? NOTHING_AHEAD_MS;
         this.#steer();
         return Promise.resolve(restMs);
@@ -169,7 +170,7 @@ export class Controller {
       case "/livez":
         return plain(200, "ok\n");
       case "/readyz":
-        return this.#ready ? plain(200, "ok\n") : plain(503, "not answering yet\n");
+        return this.#isReady() ? plain(200, "ok\n") : plain(503, "not answering yet\n");
       case "/metrics": {
         const body = renderMetrics(this.status(), this.#probes, this.#ports.nameServer?.counts() ?? []);
         return { status: 200, contentType: "text/plain; version=0.0.4; charset=utf-8", body };
@@ -179,6 +180,11 @@ export class Controller {
       default:
         return undefined;
     }
+  }
+
+  /** Without the leases, DNS answers may include a site that is out of sync. */
+  #isReady(): boolean {
+    return this.#readyAt !== Infinity && (this.#sync.knowsAllLeases || this.#ports.clock.now() >= this.#readyAt);
   }
 
   #onStoreChange(): void {

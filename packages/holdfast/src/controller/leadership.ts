@@ -9,9 +9,9 @@ import type { Loop } from "./repeat.ts";
 
 /** The leader renews its Lease this often. */
 const RENEW_MS = 2000;
-/** A Lease that hasn't changed for this long is free. Registers show a dead leader much earlier, see `challenge`. */
+/** A Lease expires if it is unchanged for this long. The registers reveal a failed leader much earlier: see `challenge`. */
 const EXPIRES_MS = 7000;
-/** A controller whose API server doesn't answer acts anyway after this time. */
+/** A replica becomes active if its API server doesn't respond for this long. */
 const BLIND_MS = 1000;
 const RELEASE_TIMEOUT_MS = 1000;
 const RETRY_MS = 200;
@@ -21,9 +21,9 @@ const PLACE = { namespace: SYSTEM_NAMESPACE, name: CONTROLLER_NAME } as const;
 
 /** The part of `Leadership` that the store loops need. */
 export interface Leading {
-  /** Does this replica act for its site? */
+  /** True if this replica is the site's active controller. */
   readonly isLeader: boolean;
-  /** The leader of this site missed something that was due. */
+  /** Takes over because the site's leader missed a deadline. */
   challenge(reason: string): void;
 }
 
@@ -66,8 +66,10 @@ export class Leadership implements Leading {
   }
 
   challenge(reason: string): void {
-    if (this.#isLeader || this.#challenge !== undefined) return;
+    if (this.#isLeader) return;
     this.#challenge = reason;
+    // Don't wait for the Lease: the API server may have failed together with the leader.
+    this.#become(true, reason);
     this.#notifier.notify();
   }
 
@@ -102,7 +104,7 @@ export class Leadership implements Leading {
   /** Releases the Lease, so that the other replica takes over immediately. Call it after this replica has stopped its loops. */
   async release(): Promise<void> {
     if (!this.#isLeader || !this.#lease) return;
-    this.#become(false, "this controller stops");
+    this.#become(false, "this controller is stopping");
     const late = new AbortController();
     const { clock, cluster } = this.#ports;
     const done = new AbortController();
@@ -138,18 +140,18 @@ export class Leadership implements Leading {
   async #take(signal: AbortSignal, reason = ""): Promise<number> {
     const { clock, cluster } = this.#ports;
     const lease = this.#lease;
-    this.#challenge = undefined;
     try {
       const mine = withHolder(lease ?? { ...LEASE, metadata: PLACE }, this.#identity, clock);
       this.#see(await (lease ? cluster.replace(mine, signal) : cluster.create(mine, signal)));
     } catch (error) {
       const isLost = error instanceof ClusterError && (error.code === "conflict" || error.code === "not-found");
-      // The watch shows what was written instead.
+      // The watch delivers the conflicting change.
       if (isLost) return RETRY_MS;
       signal.throwIfAborted();
       this.#become(true, "the API server doesn't respond");
       throw error;
     }
+    this.#challenge = undefined;
     this.#renewedAt = clock.now();
     this.#become(true, reason);
     return RENEW_MS;
@@ -176,7 +178,7 @@ function holderOf(lease: KubernetesObject | null): string {
 
 /** https://kubernetes.io/docs/concepts/architecture/leases/ */
 function withHolder(lease: Manifest, holderIdentity: string, clock: Clock): Manifest {
-  // A MicroTime: six digits.
+  // MicroTime has six fractional digits.
   const renewTime = clock.wallTime().toISOString().replace("Z", "000Z");
   return { ...lease, spec: { holderIdentity, leaseDurationSeconds: EXPIRES_MS / 1000, renewTime } };
 }

@@ -30,6 +30,10 @@ export class SyncTracker {
     this.#sitesOf = new Map(stores.map(({ name, sites }) => [name, sites]));
   }
 
+  get knowsAllLeases(): boolean {
+    return this.#stores.size === this.#sitesOf.size;
+  }
+
   /** Returns true if the sites in sync changed. */
   update(store: string, { primary, syncStandbys }: Lease): boolean {
     const sites = this.#sitesOf.get(store);

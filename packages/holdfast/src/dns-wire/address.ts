@@ -5,15 +5,15 @@ export function isIpv4(text: string): boolean {
   return ipaddr.IPv4.isValidFourPartDecimal(text);
 }
 
-/** Four octets; the text was checked before. */
+/** Converts a validated IPv4 address to four octets. */
 export function parseIpv4(text: string): Uint8Array {
   assert(isIpv4(text), `${text} is an IPv4 address`);
   return Uint8Array.from(ipaddr.IPv4.parse(text).toByteArray());
 }
 
-/** Sixteen octets, or undefined where the text is no IPv6 address (RFC 4291 2.2). */
+/** Returns sixteen octets, or undefined if the text isn't an IPv6 address (RFC 4291 2.2). */
 export function parseIpv6(text: string): Uint8Array | undefined {
-  // A zone, as in fe80::1%eth0, means something on one machine only.
+  // Reject zone IDs such as fe80::1%eth0, which are local to one machine.
   if (text.includes("%") || !ipaddr.IPv6.isValid(text)) return undefined;
   return Uint8Array.from(ipaddr.IPv6.parse(text).toByteArray());
 }

@@ -128,8 +128,8 @@ class Reader {
   }
 
   /**
-   * A name, compressed or not (RFC 1035 4.1.4). Every pointer must lead to before the place where the current run of
-   * labels began, and not into the header: so a chain of pointers only ever goes back, and no bytes can make a loop.
+   * Reads a possibly compressed name (RFC 1035 4.1.4). A pointer's target must lie between the header and the current run of labels, which
+   * prevents loops.
    */
   #name(): string {
     const labels: string[] = [];

@@ -85,7 +85,7 @@ function optRecord(edns: Edns, extendedRcode: number): ResourceRecord {
   };
 }
 
-/** Grows as needed; remembers where each suffix of a name was written so that a later name can point to it. */
+/** A growable buffer that records the offsets of name suffixes for compression. */
 class Writer {
   #buffer = new Uint8Array(512);
   #view = new DataView(this.#buffer.buffer);
@@ -124,7 +124,7 @@ class Writer {
     this.length += bytes.length;
   }
 
-  /** Suffixes are matched with their case, so that a compressed name comes out as it went in. */
+  /** Matches suffixes case-sensitively, so that compression preserves case. */
   name(text: string): void {
     const labels = parseLabels(text);
     assert(labels !== undefined, `${text} is a domain name`);

@@ -1,5 +1,5 @@
 /**
- * A DNS message as values (RFC 1035 section 4, EDNS of RFC 6891).
+ * A decoded DNS message (RFC 1035 section 4, EDNS of RFC 6891).
  *
  * Names are text in presentation format without the last dot, `.` for the root; a dot or a backslash within a label is
  * `\.` or `\\`, any octet that is not printable ASCII is `\DDD` (RFC 1035 5.1). The case of letters is kept, because
@@ -20,7 +20,7 @@ export interface Message {
   readonly questions: readonly Question[];
   readonly answers: readonly ResourceRecord[];
   readonly authorities: readonly ResourceRecord[];
-  /** Without the OPT record, which is `edns`. */
+  /** Excludes the OPT record: see `edns`. */
   readonly additionals: readonly ResourceRecord[];
   readonly edns?: Edns;
 }
@@ -49,7 +49,7 @@ export type RecordData =
       readonly primary: string;
       readonly mailbox: string;
       readonly serial: number;
-      /** Seconds, all five (RFC 1035 3.3.13; `minimum` is the negative TTL of RFC 2308). */
+      /** These four timers are in seconds (RFC 1035 3.3.13). `minimum` is the negative TTL (RFC 2308). */
       readonly refresh: number;
       readonly retry: number;
       readonly expire: number;
@@ -60,7 +60,7 @@ export type RecordData =
   | { readonly kind: "other"; readonly type: number; readonly bytes: Uint8Array };
 
 export interface Edns {
-  /** The largest UDP message that the sender takes, octets. */
+  /** Largest UDP message that the sender accepts. */
   readonly udpPayloadBytes: number;
   readonly version: number;
   readonly dnssecOk: boolean;

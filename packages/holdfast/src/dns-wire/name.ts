@@ -3,7 +3,7 @@ import { assert } from "../base/index.ts";
 const LABEL_OCTETS_MAX = 63;
 export const NAME_OCTETS_MAX = 255;
 
-/** The labels of a name in presentation format, each without its length octet. Undefined: no legal name (RFC 1035 2.3.4). */
+/** Splits a name in presentation format into labels, without length octets. Returns undefined if it is invalid (RFC 1035 2.3.4). */
 export function parseLabels(text: string): readonly Uint8Array[] | undefined {
   if (text === ".") return [];
   const labels: Uint8Array[] = [];
@@ -33,7 +33,7 @@ export function parseLabels(text: string): readonly Uint8Array[] | undefined {
   return octets <= NAME_OCTETS_MAX ? labels : undefined;
 }
 
-/** The text of one label; the inverse of `parseLabels`. */
+/** Formats one label. The inverse of `parseLabels`. */
 export function formatLabel(octets: Uint8Array): string {
   let text = "";
   for (const octet of octets) {
@@ -44,7 +44,7 @@ export function formatLabel(octets: Uint8Array): string {
   return text;
 }
 
-/** A name's octets without compression; the text was checked before. */
+/** Encodes a validated name without compression. */
 export function nameToWire(text: string): Uint8Array {
   const labels = parseLabels(text);
   assert(labels !== undefined, `${text} is a domain name`);

@@ -29,13 +29,16 @@ async function sites(handlers: Readonly<Record<string, Handler>>): Promise<numbe
   return port;
 }
 
+/** Below the range from which the kernel assigns ports. */
+let nextPort = 21_000;
+
 async function gatewayTo(
   answer: readonly string[],
   ingressPort: number,
 ): Promise<{ url: string; gateway: Gateway; forgotten: string[] }> {
   const forgotten: string[] = [];
   const resolver = { lookup: () => Promise.resolve(answer), forget: (name: string) => forgotten.push(name) };
-  const port = 30_000 + Math.floor(Math.random() * 20_000);
+  const port = nextPort++;
   const gateway = await Gateway.open({
     address: "127.78.1.1",
     port,

@@ -92,7 +92,7 @@ export class Gateway {
     return this.#options.otherHosts.includes(named) ? named : this.#options.host;
   }
 
-  /** The next request asks DNS again. */
+  /** Clears the cached DNS answer. */
   forget(host = this.#options.host): void {
     this.#options.resolver.forget(host);
   }

@@ -41,7 +41,7 @@ export function imageCatalogue(settings: LabSettings, cacheFolder: string): Read
 /** Runs a plain server for a member of a replica set, whose arguments would need certificates and the other members. */
 const MONGOD = 'exec mongod --bind_ip "$POD_IP" --port 27017 --dbpath "$CONTAINER_ROOT/data/db" --nounixsocket';
 
-/** Bundles built by `npm ci` (or `npm run build`), found from any location of this code. */
+/** Finds the folder with the bundles that `npm ci` or `npm run build` creates. */
 export function distFolder(): string {
   for (let folder = dirname(fileURLToPath(import.meta.url)); folder !== dirname(folder); folder = dirname(folder)) {
     for (const candidate of [folder, join(folder, "dist")]) {

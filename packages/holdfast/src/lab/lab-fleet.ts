@@ -32,9 +32,9 @@ export function fleetSeenFrom(fleet: Fleet, plan: NetworkPlan, viewer: SiteName)
 
 /** A fleet that is deployed to a running lab. */
 export interface FleetInLab {
-  /** As seen from a site of the lab. */
+  /** Returns the fleet as seen from a site of the lab. */
   readonly seenFrom: (site: SiteName) => Fleet;
-  /** Differences to the file, as sentences for the user. */
+  /** Messages that explain how the lab differs from the fleet file. */
   readonly notices: readonly string[];
   /** Keys of the fleet file that have changed since the start and need a restart of the lab. */
   readonly outdated: readonly string[];

@@ -48,7 +48,7 @@ interface Member {
   observer?: SiteObserver;
 }
 
-/** Starts a site whose cluster accepts requests, but has no workloads yet. */
+/** A site whose cluster accepts requests, but has no workloads yet. */
 interface OpenSite {
   readonly member: Member;
   readonly cluster: DeploymentTarget;
@@ -178,7 +178,7 @@ export class Lab {
     });
   }
 
-  /** Created for each start, because the status from before a power loss is stale. */
+  /** Creates a new observer for each start, because the status from before a power loss is stale. */
   async #observe(member: Member): Promise<DeploymentTarget> {
     const cluster = await connectKubeconfig(member.process.kubeconfig);
     member.observer = new SiteObserver(cluster);
@@ -203,7 +203,7 @@ export class Lab {
     for (;;) {
       const missing = this.#missing();
       if (missing === undefined) {
-        // Clears the cache, which may contain answers from the start.
+        // Discard DNS answers that were cached during startup.
         this.#gateway?.forget();
         answer = await fetch(this.#url, { signal: this.#stop.signal, redirect: "manual" }).catch(() => undefined);
         // The application may have no page at "/", or require a login.

@@ -25,8 +25,11 @@ async function echoServer(): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
+/** Below the range from which the kernel assigns ports. */
+let nextPort = 22_000;
+
 async function linkTo(port: number): Promise<{ link: Link; dial: () => Promise<Socket> }> {
-  const listen = { address: "127.77.9.1", port: 20_000 + Math.floor(Math.random() * 20_000) };
+  const listen = { address: "127.77.9.1", port: nextPort++ };
   const link = await Link.open([{ listen, target: { address: "127.77.0.2", port } }]);
   open.push(link);
   const dial = async (): Promise<Socket> => {

@@ -2,7 +2,7 @@ import { createServer, connect } from "node:net";
 import type { Server, Socket } from "node:net";
 import { once } from "node:events";
 
-/** Turns of the event loop: one for the data, one for its end, and some for data that didn't fit. */
+/** Event loop turns needed to detect a closed connection: one for the data, one for EOF, and spare turns for more data. */
 const TURNS_TO_SEE_AN_END = 4;
 
 /** One direction of one port of a link: forwards connections from `listen` to `target`. */
@@ -102,8 +102,8 @@ class Pair {
   }
 
   /**
-   * The connection was requested while the link was cut. If the client has given up since, the far end must not see it: over a real cable, the
-   * connection was never made. Reading the near end shows that: its data, then its end.
+   * Opens a connection that was requested while the link was cut, unless the client has closed it since. On a real network, it would never
+   * have reached the far end. Reads the near end to detect EOF.
    */
   async #openIfWanted(): Promise<void> {
     const near = this.#near;

@@ -9,7 +9,7 @@ export interface ViewOptions {
   readonly height: number;
   readonly color: boolean;
   readonly now: Date;
-  /** On the terminal where the lab runs and Ctrl-C stops it. */
+  /** True in the terminal that runs the lab, where Ctrl-C stops it. */
   readonly isLive: boolean;
 }
 
@@ -73,7 +73,7 @@ function failureText(figures: TrafficFigures, c: Colors): string {
   return c.red(`${figures.recentFailures} failed in 10 s${refused}`) + c.dim(`, ${figures.failures} in total`);
 }
 
-/** On a lower screen, the sites need the space. */
+/** Below this screen height, details are omitted to make room for the sites. */
 const TALL = 20;
 
 /** Shows the primary and the replicas of a store, and the last change if there is space. */

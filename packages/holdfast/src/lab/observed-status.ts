@@ -41,14 +41,15 @@ export function storeStatuses(fleet: Fleet, observed: readonly ObservedSite[]): 
       return store ? [{ site: plan.name, store }] : [];
     });
     const newest = newestReport(reports)?.store;
-    const { primary, term, phase, change, switchover } = newest ?? {};
-    // Uses the report of the newest primary, if that site itself reports as primary: a returned site may not know yet that it was replaced.
+    const { primary, term, phase, change, switchover, extendedTtlMs } = newest ?? {};
+    // Use the newest primary's own report, because a restarted site may still report a stale role.
     const leader = reports.find(({ site, store }) => site === primary && store.term === term && phase === "serving");
     return {
       name,
       ...(primary !== undefined && { primary }),
       ...(term !== undefined && { term }),
       ...(phase !== undefined && { phase }),
+      ...(extendedTtlMs !== undefined && { extendedTtlMs }),
       syncStandbys: newest?.syncStandbys ?? [],
       ...(change && { change }),
       ...(switchover && { switchover }),

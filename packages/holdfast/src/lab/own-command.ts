@@ -1,2 +1,2 @@
-/** How this program is called, for the commands that it suggests. npm sets the variable for `npx holdfast` and `npm start`; elsewhere npx would look for a package on the Internet. */
+/** Command name to use in hints. npm sets the variable for `npx holdfast` and `npm start`. Elsewhere, npx would try to download the package. */
 export const ownCommand = process.env["npm_command"] === undefined ? "holdfast" : "npx holdfast";

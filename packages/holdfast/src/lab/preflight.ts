@@ -1,12 +1,13 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:net";
+import type { Server } from "node:net";
 import { promisify } from "node:util";
 import { HoldfastError } from "../base/index.ts";
 import type { Fleet } from "../core/spec/index.ts";
 import type { ImageCommand } from "@holdfast/pocket-cluster";
 import { findDocumentdb } from "./documentdb/installed.ts";
-import { BLOCK_SIZE, planNetwork, publishedPort } from "./network-plan.ts";
+import { API_PORT, BLOCK_SIZE, planNetwork, publishedPort } from "./network-plan.ts";
 import type { NetworkPlan } from "./network-plan.ts";
 
 /** Checks for problems before anything is started, and plans the lab's network. */
@@ -17,11 +18,11 @@ export async function preflight(fleet: Fleet, images: Readonly<Record<string, Im
       { code: "lab-fleet-too-large", message: `the fleet has ${count} sites, but the lab supports ${BLOCK_SIZE - 1}` },
     ]);
   }
-  const [base] = await Promise.all([freeBlock(fleet), requirePostgresql(fleet, images)]);
+  const [base] = await Promise.all([reserveBlock(fleet), requirePostgresql(fleet, images)]);
   return planNetwork(fleet, base);
 }
 
-/** Asks the program that will run PostgreSQL, which looks first in the npm package, then on the PATH. */
+/** Checks that the agent can find PostgreSQL, in the npm package or on the PATH. */
 async function requirePostgresql(fleet: Fleet, images: Readonly<Record<string, ImageCommand>>): Promise<void> {
   const [program = "", ...words] = images["holdfast-postgres"]?.command ?? [];
   const stores = fleet.stores.flatMap((store) => (store.engine === "postgresql" ? [store] : []));
@@ -50,15 +51,20 @@ async function requirePostgresql(fleet: Fleet, images: Readonly<Record<string, I
   }
 }
 
-/** Finds the first address block where the ports of API servers and ingresses are free. */
-async function freeBlock(fleet: Fleet): Promise<number> {
+/** Reserves the first address block where the ports of API servers and ingresses are free, until this process ends. */
+async function reserveBlock(fleet: Fleet): Promise<number> {
   for (let base = BLOCK_SIZE; base + BLOCK_SIZE <= 240; base += BLOCK_SIZE) {
+    // No site uses this address. Listening on it locks the block against other labs, even while all sites are down.
+    const reservation = await tryListen(`127.${base}.0.1`, API_PORT);
+    if (reservation === undefined) continue;
     const ports = planNetwork(fleet, base).sites.flatMap((site) => [
       [site.api.address, site.api.port] as const,
       [site.externalAddress, publishedPort(80)] as const,
     ]);
-    const free = await Promise.all(ports.map(([address, port]) => isFree(address, port)));
-    if (free.every(Boolean)) return base;
+    const probes = await Promise.all(ports.map(([address, port]) => tryListen(address, port)));
+    for (const probe of probes) probe?.close();
+    if (!probes.includes(undefined)) return base;
+    reservation.close();
   }
   throw new HoldfastError([
     {
@@ -69,15 +75,11 @@ async function freeBlock(fleet: Fleet): Promise<number> {
   ]);
 }
 
-async function isFree(address: string, port: number): Promise<boolean> {
-  const probe = createServer();
-  try {
-    probe.listen(port, address);
-    await once(probe, "listening");
-    return true;
-  } catch {
-    return false;
-  } finally {
-    probe.close();
-  }
+/** Resolves with undefined if the port is in use. The server doesn't keep the process alive. */
+async function tryListen(address: string, port: number): Promise<Server | undefined> {
+  const server = createServer((socket) => socket.destroy()).listen(port, address);
+  return await once(server, "listening").then(
+    () => server.unref(),
+    () => undefined,
+  );
 }

@@ -57,13 +57,24 @@ describe.skipIf(process.platform !== "linux")("the processes of a site", () => {
     // Start the guardian from a separate process, so that the test can kill its parent.
     const source = `import(${JSON.stringify(new URL("./guardian.ts", import.meta.url).href)}).then(({ startGuardian }) => {
       startGuardian(${JSON.stringify(folder)}); console.log("guarded"); setInterval(() => {}, 1000); });`;
-    const supervisor = spawn(process.execPath, ["--import", "tsx", "-e", source], {
-      stdio: ["ignore", "pipe", "inherit"],
-    });
+    const supervisor = spawn(
+      process.execPath,
+      [
+        "--import",
+        "tsx",
+        "--import",
+        new URL("../../../../scripts/text-imports.mjs", import.meta.url).href,
+        "-e",
+        source,
+      ],
+      {
+        stdio: ["ignore", "pipe", "inherit"],
+      },
+    );
     await once(supervisor.stdout, "data");
     await signalAll(folder, "SIGSTOP");
     supervisor.kill("SIGKILL");
-    await expect.poll(() => processesBelow(folder), { timeout: 5000 }).toEqual([]);
+    await expect.poll(() => processesBelow(folder)).toEqual([]);
   });
 
   it("are left alone by a guardian that was dismissed", async () => {

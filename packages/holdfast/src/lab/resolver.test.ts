@@ -14,7 +14,7 @@ const site = (name: string, address: string): unknown => ({
 });
 const fleet = {
   sites: [site("seattle", "127.21.0.2"), site("portland", "127.22.0.2")],
-  traffic: { zone: "ratings.example", host, ttlSeconds: 1, hostmaster: "dns@ratings.example", tls: { kind: "none" } },
+  traffic: { zone: "ratings.example", host, ttlSeconds: 60, hostmaster: "dns@ratings.example", tls: { kind: "none" } },
 } as unknown as Fleet;
 
 const open: { close(): unknown }[] = [];
@@ -49,7 +49,7 @@ const at = ({ port }: { readonly port: number }): string => `127.79.0.1:${port}`
 describe("the user's resolver", () => {
   it("keeps an answer for its time to live and asks again after it was forgotten", async () => {
     const server = await nameServer("seattle");
-    const resolver = new SiteResolver([at(server)]);
+    const resolver = new SiteResolver([at(server)], 2_000);
     expect(await resolver.lookup(host)).toEqual(["127.21.0.2"]);
     publish(server, ["portland"]);
     expect(await resolver.lookup(host)).toEqual(["127.21.0.2"]);
@@ -60,7 +60,7 @@ describe("the user's resolver", () => {
   it("moves past a silent server, once (R33)", async () => {
     const silent = await silentServer();
     const server = await nameServer("portland");
-    const resolver = new SiteResolver([at(silent), at(server)]);
+    const resolver = new SiteResolver([at(silent), at(server)], 2_000);
     expect(await resolver.lookup(host)).toEqual(["127.22.0.2"]);
     const asked = silent.asked();
     resolver.forget(host);
@@ -76,7 +76,7 @@ describe("the user's resolver", () => {
 
   it("asks once for many requests at the same time", async () => {
     const server = await nameServer("seattle");
-    const resolver = new SiteResolver([at(server)]);
+    const resolver = new SiteResolver([at(server)], 2_000);
     await Promise.all(Array.from({ length: 50 }, () => resolver.lookup(host)));
     expect(server.counts().reduce((sum, { count }) => sum + count, 0)).toBe(1);
   });

@@ -7,7 +7,7 @@ import { Resolver } from "node:dns/promises";
 export interface NameLookup {
   /** Returns the addresses in the order of the answer; empty if there are none or no name server responds. */
   lookup(name: string): Promise<readonly string[]>;
-  /** Forgets an answer whose addresses didn't work, like a user who reloads the page. */
+  /** Evicts a cached answer whose addresses didn't work. */
   forget(name: string): void;
 }
 
@@ -21,12 +21,14 @@ const SERVER_TIMEOUT_MS = 250;
 const MIN_TTL_MS = 100;
 
 export class SiteResolver implements NameLookup {
+  readonly #timeoutMs: number;
   readonly #servers: string[];
   readonly #cache = new Map<string, CachedAnswer>();
   readonly #pending = new Map<string, Promise<readonly string[]>>();
 
   /** `servers`: `address:port`. */
-  constructor(servers: readonly string[]) {
+  constructor(servers: readonly string[], timeoutMs = SERVER_TIMEOUT_MS) {
+    this.#timeoutMs = timeoutMs;
     this.#servers = [...servers];
   }
 
@@ -46,7 +48,7 @@ export class SiteResolver implements NameLookup {
     for (const server of [...this.#servers]) {
       try {
         // Creates a new resolver each time, because those of Node 20.19.0 and 22.12.0 keep answers even after forget().
-        const resolver = new Resolver({ timeout: SERVER_TIMEOUT_MS, tries: 1 });
+        const resolver = new Resolver({ timeout: this.#timeoutMs, tries: 1 });
         resolver.setServers([server]);
         const records = await resolver.resolve4(name, { ttl: true });
         const ttlMs = Math.max(Math.min(...records.map((record) => record.ttl)) * 1000, MIN_TTL_MS);

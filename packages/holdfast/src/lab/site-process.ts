@@ -12,7 +12,7 @@ import { killAll, signalAll } from "./processes.ts";
 
 export type SiteState = "starting" | "running" | "frozen" | "down";
 
-/** Long enough for a machine with ten times more load than it can handle. */
+/** Long enough for a heavily overloaded machine. */
 const READY_TIMEOUT_MS = 60_000;
 
 /** Runs one site as a process group that can lose its power, freeze and start again. */
@@ -75,7 +75,7 @@ export class SiteProcess {
     );
     closeSync(log);
     this.#process = child;
-    // The parent's end of a pipe to which nothing is written. When it closes, the site knows that the supervisor has ended.
+    // This pipe carries no data. The site uses its EOF to detect that the supervisor has exited.
     (child.stdio[3] as Writable).on("error", () => undefined);
     child.on("exit", (code, signal) => {
       if (this.#process === child && (this.#state === "running" || this.#state === "frozen"))

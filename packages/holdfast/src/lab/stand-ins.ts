@@ -9,7 +9,7 @@ export const STAND_IN_IMAGE = "holdfast-stand-in";
 
 export interface RunnableFleet {
   readonly fleet: Fleet;
-  /** Differences to the file, as sentences for the user. */
+  /** Messages that explain how the lab differs from the fleet file. */
   readonly notices: readonly string[];
 }
 

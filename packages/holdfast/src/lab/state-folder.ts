@@ -127,7 +127,7 @@ function alreadyRunning(pid: number): HoldfastError {
   ]);
 }
 
-/** A process ID alone proves nothing: another program may have the same number now. */
+/** The PID alone isn't enough, because it may have been reused. */
 async function isSupervisor(pid: number): Promise<boolean> {
   if (!Number.isInteger(pid) || pid <= 0 || pid === process.pid) return false;
   const commandLine = await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "");

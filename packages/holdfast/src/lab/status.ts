@@ -10,7 +10,7 @@ export interface LabStatus {
   readonly startedAt: string;
   /** Time from the command until everything was ready; undefined before. */
   readonly readyAfterMs?: number;
-  /** Start of the lab's network: the second byte of the addresses before those of the first site. */
+  /** Second octet of the address block that precedes the first site's. */
   readonly addressBlock: number;
   /** Settings that need a restart to change, by key in the fleet file. */
   readonly startedWith: Readonly<Record<string, readonly string[]>>;
@@ -65,11 +65,13 @@ export interface StoreStatus {
   readonly primary?: string;
   readonly term?: number;
   readonly phase?: "serving" | "electing";
+  /** TTL of the lease, while it is longer than in the fleet file. */
+  readonly extendedTtlMs?: number;
   /** Standbys that could take over without data loss. */
   readonly syncStandbys: readonly string[];
   /** How the current primary was chosen. */
   readonly change?: { readonly kind: string; readonly from?: string; readonly reason: string; readonly at: string };
-  /** A switchover that is running. */
+  /** The switchover in progress. */
   readonly switchover?: { readonly to: string; readonly reason: string };
   readonly sites: readonly {
     readonly site: string;

@@ -4,7 +4,7 @@ export interface TrafficFigures {
   readonly failures: number;
   /** Mean over the window. */
   readonly requestsPerSecond: number;
-  /** Within the window. */
+  /** Failures within the window. */
   readonly recentFailures: number;
   readonly recentRefusedWrites: number;
 }

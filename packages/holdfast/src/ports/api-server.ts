@@ -15,7 +15,7 @@ export interface AccessRequest {
   readonly apiVersion: string;
   readonly kind: string;
   readonly namespace?: string;
-  /** Absent: any object of the kind. */
+  /** If absent, the request covers all objects of the kind. */
   readonly name?: string;
 }
 

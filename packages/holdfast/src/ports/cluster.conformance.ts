@@ -21,7 +21,7 @@ export function describeCluster(name: string, open: () => Promise<ClusterUnderTe
     });
     afterAll(() => subject.close());
 
-    /** Each test has its own, so none depends on another. */
+    /** Creates a separate namespace for each test, to isolate the tests. */
     async function newNamespace(): Promise<string> {
       const namespace = `conformance-${++namespaces}`;
       await cluster.apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });

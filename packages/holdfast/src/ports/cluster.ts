@@ -7,15 +7,15 @@ export type { Manifest, ObjectReference };
  * a ClusterError, or with the signal's reason if it aborts.
  */
 export interface Cluster {
-  /** Server-side apply with `fieldManager: holdfast`, forcing. Returns the object as stored. */
+  /** Runs a forced server-side apply with `fieldManager: holdfast`. Returns the stored object. */
   apply(manifest: Manifest, signal?: AbortSignal): Promise<KubernetesObject>;
-  /** `undefined` when there is no such object. */
+  /** Returns undefined if the object doesn't exist. */
   get(reference: ObjectReference, signal?: AbortSignal): Promise<KubernetesObject | undefined>;
   /** Returns all pages. */
   list(query: ListQuery, signal?: AbortSignal): Promise<readonly KubernetesObject[]>;
   /** Rejects with "conflict" when the object exists. */
   create(manifest: Manifest, signal?: AbortSignal): Promise<KubernetesObject>;
-  /** Replaces; the manifest's resourceVersion is the precondition. Rejects with "conflict" when it no longer holds. */
+  /** Replaces an object. Rejects with "conflict" if the manifest's resourceVersion is stale. */
   replace(manifest: Manifest, signal?: AbortSignal): Promise<KubernetesObject>;
   /** Deletes an object, and its dependents in the background. Succeeds if the object doesn't exist. */
   delete(reference: ObjectReference, signal?: AbortSignal): Promise<void>;
@@ -37,7 +37,7 @@ export type KubernetesObject = Manifest;
 export interface ListQuery {
   readonly apiVersion: string;
   readonly kind: string;
-  /** Absent: all namespaces. */
+  /** Default: all namespaces. */
   readonly namespace?: string;
   readonly labelSelector?: string;
   readonly fieldSelector?: string;

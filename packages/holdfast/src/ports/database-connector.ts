@@ -1,6 +1,6 @@
 import type { DatabaseControl } from "./database-control.ts";
 
-/** Finds the agent that runs a database. Connecting costs nothing until the first request. */
+/** Creates clients for database agents. A client connects on its first request. */
 export interface DatabaseConnector {
   connect(agent: AgentAddress): DatabaseControl;
 }
@@ -8,9 +8,9 @@ export interface DatabaseConnector {
 export interface AgentAddress {
   readonly host: string;
   readonly port: number;
-  /** The name that its certificate must have, and the authorities that may have signed it (PEM). */
+  /** Expected name in the agent's certificate, and the trusted CAs (PEM). */
   readonly name: string;
   readonly authorities: string;
-  /** A secret: never logged. */
+  /** Bearer token. It must never be logged. */
   readonly token: string;
 }

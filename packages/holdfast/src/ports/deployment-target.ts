@@ -1,8 +1,8 @@
 import type { Cluster, KubernetesObject, Manifest, ObjectReference } from "./cluster.ts";
 
-/** A cluster that a command deploys to: what `holdfast plan` and `apply` need beyond what controllers use. */
+/** A cluster with the additional operations that `holdfast plan` and `apply` need. */
 export interface DeploymentTarget extends Cluster {
-  /** Server-side apply as a dry run: the object as `apply` would store it, defaults included. Nothing is written. */
+  /** Dry-runs a server-side apply. Returns the object that would be stored, including defaults. */
   applyDryRun(manifest: Manifest, signal?: AbortSignal): Promise<KubernetesObject>;
   /** Deletes the object only; its dependents keep running, and a new object with the same selector adopts them. */
   deleteWithoutDependents(reference: ObjectReference, signal?: AbortSignal): Promise<void>;

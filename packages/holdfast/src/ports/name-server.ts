@@ -1,10 +1,10 @@
 import type { Zone } from "../core/traffic/index.ts";
 
-/** Answers DNS queries from the zone that was published last. The real one is adapters/dns-server. */
+/** Answers DNS queries from the latest published zone. Implemented by adapters/dns-server. */
 export interface NameServer {
   /** Replaces the zone. Until the first call, every query is REFUSED. */
   publish(zone: Zone): void;
-  /** Answers given so far by transport and rcode, for example `udp` and `NOERROR`; `dropped` for what got none. */
+  /** Returns response counts by transport and rcode, for example `udp` and `NOERROR`. Unanswered queries count as `dropped`. */
   counts(): readonly AnswerCount[];
 }
 

@@ -1,6 +1,6 @@
 import type { ProbeSample } from "../core/health/index.ts";
 
-/** Asks a site whether it can serve users. The real one is adapters/probes. */
+/** Checks whether a site can serve users. Implemented by adapters/probes. */
 export interface Prober {
   /** Never rejects. Errors and aborts return a failed sample. */
   probe(target: ProbeTarget, signal: AbortSignal): Promise<TimedSample>;
@@ -11,10 +11,10 @@ export interface ProbeTarget {
   readonly host: string;
   readonly port: number;
   readonly tls: boolean;
-  /** The name users ask for: the Host header, and the server name in TLS. */
+  /** Public host name, used for the Host header and SNI. */
   readonly name: string;
   readonly path: string;
-  /** From the first attempt to the last byte of the answer. */
+  /** Total timeout, from the first attempt to the last byte of the response. */
   readonly timeoutMs: number;
 }
 

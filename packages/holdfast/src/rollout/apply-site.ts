@@ -69,7 +69,7 @@ export async function applySite(plan: SitePlan, options: ApplySiteOptions): Prom
   if (reasons.length === 0 && !options.wait) return { kind: "written" };
   if (reasons.length === 0) {
     const isKept = await recordRevision(site.cluster, site.manifests, revision, signal);
-    if (!isKept) tell("it is too large to be kept as a revision: a rollback can't return to it");
+    if (!isKept) tell("this revision is too large to store, so a rollback can't restore it");
     return { kind: "applied", revision: revision.number };
   }
   // If the cluster no longer responds, that is the reason for the failure, and a rollback isn't possible either.
@@ -95,7 +95,7 @@ function summarize(changes: SitePlan["changes"]): string {
   return `objects written: ${count("create")} new, ${count("change", "replace")} changed`;
 }
 
-/** Applies the manifests and returns why the site isn't healthy, or undefined if it is. */
+/** Applies the manifests and returns the reasons why the site isn't healthy, if any. */
 async function bringTo(
   site: TargetSite,
   manifests: readonly Manifest[],

@@ -112,7 +112,7 @@ async function runMigration(
   const site = begun?.site ?? (await untilPrimary(migration, sites, options, until));
   if (site === undefined) {
     signal.throwIfAborted();
-    return `the migration of ${component} can't run: no site is primary of ${migration.store ?? "a store"}`;
+    return `the migration of ${component} can't run: ${migration.store ?? "the store"} has no primary`;
   }
   tell(site.name, `${begun === undefined ? "running" : "waiting for"} the migration of ${component}`);
   const job = begun?.job ?? (await begin(site, component, name, options, until));

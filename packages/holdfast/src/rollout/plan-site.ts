@@ -53,7 +53,7 @@ async function previewChange(
   signal: AbortSignal,
 ): Promise<ObjectChange | undefined> {
   const termination = describeTermination(live);
-  if (termination !== undefined) return createdLater(manifest, `the present one ${termination}`);
+  if (termination !== undefined) return createdLater(manifest, `the existing object ${termination}`);
   try {
     return await changeAt(cluster, manifest, live, signal);
   } catch (error) {
@@ -69,7 +69,7 @@ async function previewChange(
   }
 }
 
-/** Programs that write to an object between the two requests would look like a change. So a change counts only if the object is still the same afterwards. */
+/** A concurrent write between the two requests would look like a change. So a change counts only if the object is still the same afterwards. */
 async function changeAt(
   cluster: DeploymentTarget,
   manifest: Manifest,

@@ -15,7 +15,7 @@ export interface Revision {
   readonly by: string;
   /** The version of holdfast that rendered it. */
   readonly version: string;
-  /** Equal for equal manifests. */
+  /** Digest of the manifests. */
   readonly digest: string;
   /** Digest of the fleet file. Equal for all revisions of the same file. Absent for a lab's first revision. */
   readonly source?: string;

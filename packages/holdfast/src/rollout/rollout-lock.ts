@@ -59,8 +59,8 @@ export async function lockRollout(
         if (!isTaken && clock.now() - renewedAt < DURATION_MS - RENEW_MS - RENEW_TIMEOUT_MS) continue;
         lost.abort(
           isTaken
-            ? new RolloutConflict("another command has taken the lock of this rollout")
-            : new ClusterError("unreachable", "the cluster no longer responds, and the lock of this rollout expires"),
+            ? new RolloutConflict("another command has taken the rollout lock")
+            : new ClusterError("unreachable", "the cluster no longer responds, and the rollout lock will expire"),
         );
         return;
       }
@@ -126,7 +126,7 @@ async function take(
 function leaseOf(live: KubernetesObject | undefined, holder: string, clock: Clock): KubernetesObject {
   const { apiVersion, kind, name, namespace } = reference;
   const { resourceVersion } = live?.metadata ?? {};
-  // MicroTime has six digits.
+  // MicroTime has six fractional digits.
   const now = clock.wallTime().toISOString().replace("Z", "000Z");
   return {
     apiVersion,

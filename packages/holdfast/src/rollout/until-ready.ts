@@ -55,7 +55,7 @@ export async function untilReady(
       await clock.sleep(REPORT_MS, until);
       if (until.aborted) return;
       const queries = watched.eventQueries();
-      // Only an explanation: without the permission to read events, go on without them.
+      // Events only add detail, so continue without them if access is denied.
       const events = queries.map((query) => cluster.list(query, until).catch(() => []));
       watched.explain((await Promise.all(events)).flat());
       watched.report(clock.now());
@@ -80,7 +80,7 @@ class ReadinessWatch {
   readonly #states = new Map<string, Readiness>();
   #events: readonly KubernetesObject[] = [];
   readonly #problems = new Map<ListQuery, string>();
-  /** For each object: since when its newest pods can't start. */
+  /** For each object, when its newest pods first failed to start. */
   readonly #hopelessSince = new Map<string, number>();
   #reported = "";
   #hadFailure = false;

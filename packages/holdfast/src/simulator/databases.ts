@@ -96,7 +96,7 @@ export class SimulatedDatabases implements DatabaseConnector {
     const at = (): DatabaseControl => {
       const found = this.byHost.get(host);
       if (!found) throw new Error(`connection refused by ${host}`);
-      if (found.token !== token) throw new Error("refused with 401");
+      if (found.token !== token) throw Object.assign(new Error("refused with 401"), { code: "unauthorized" });
       return found;
     };
     return {

@@ -11,7 +11,7 @@ export interface SiteProgram {
   operate?(request: OperatorRequest): void;
 }
 
-/** The program's connections to the outside. Each start gets new ones. The ports of a killed pod never respond. */
+/** The program's external dependencies. Each start gets new ones. The ports of a killed pod never respond. */
 export interface SitePorts {
   /** Clock of this site. It drifts, its wall time jumps, and its timers stop while the site is frozen. */
   readonly clock: Clock;

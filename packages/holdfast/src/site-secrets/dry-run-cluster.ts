@@ -2,8 +2,8 @@ import { describeReference, referenceTo } from "../core/cluster-objects/index.ts
 import type { Cluster, KubernetesObject, Manifest } from "../ports/index.ts";
 
 /**
- * Copy-on-write view of a cluster: reads find what was written before, but nothing reaches the cluster. So a dry run takes the same steps as the command
- * itself and can't miss any of them.
+ * Returns a copy-on-write view of a cluster: reads see earlier writes, but the cluster isn't changed. This lets a dry run use the same code as
+ * the real command.
  */
 export function dryRunOf(cluster: Cluster): Cluster {
   const written = new Map<string, KubernetesObject | undefined>();
@@ -21,7 +21,7 @@ export function dryRunOf(cluster: Cluster): Cluster {
     replace: write,
     apply: async (manifest, signal) => {
       if (manifest["type"] !== "kubernetes.io/service-account-token") return await write(manifest);
-      // The API server would fill in a new token. An empty one differs from every existing login, too.
+      // The API server would generate a token. An empty one works here, because it also differs from all existing tokens.
       const present = await get(referenceTo(manifest), signal);
       return present ?? (await write({ ...manifest, data: { token: "", "ca.crt": "" } }));
     },

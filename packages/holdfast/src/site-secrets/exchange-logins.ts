@@ -8,7 +8,7 @@ import type { SiteSession } from "./site-session.ts";
 import { kubeconfigFor, loginAt, serverNameIn } from "./voter-login.ts";
 import type { VoterLogin } from "./voter-login.ts";
 
-/** Returns a name that the certificate at `server` has, if it doesn't have the address itself. */
+/** Returns a name from the certificate at `server`, if the certificate doesn't cover the address. */
 export type ChooseServerName = (
   server: string,
   certificateAuthority: string,
@@ -18,7 +18,7 @@ export type ChooseServerName = (
 export interface LoginExchange {
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** Absent in a dry run: each login keeps the name that it has. */
+  /** Absent in a dry run, where each login keeps its current server name. */
   readonly chooseServerName?: ChooseServerName;
 }
 
@@ -32,7 +32,7 @@ interface PeerLogin {
   readonly server: string;
 }
 
-/** The logins at other voters that a site's controller needs. */
+/** Returns the logins that a site's controller needs for the other voters. */
 function peerLogins(fleet: Fleet, site: SiteName): readonly PeerLogin[] {
   return requiredSecrets(fleet, site).flatMap((secret) =>
     secret.keys.flatMap(({ key, source }) =>
@@ -41,7 +41,7 @@ function peerLogins(fleet: Fleet, site: SiteName): readonly PeerLogin[] {
   );
 }
 
-/** Gives each site's controller its logins at the other voters. A voter that can't be reached keeps the logins that it gave before. */
+/** Gives each site's controller its logins for the other voters. Logins for unreachable voters stay unchanged. */
 export async function exchangeLogins(sessions: readonly SiteSession[], exchange: LoginExchange): Promise<void> {
   const logins = new Map<SiteName, VoterLogin>();
   await Promise.all(
@@ -53,7 +53,7 @@ export async function exchangeLogins(sessions: readonly SiteSession[], exchange:
   await Promise.all(sessions.map((session) => putLogins(session, logins, exchange)));
 }
 
-/** Writes the logins at these voters into one site's cluster. */
+/** Writes the credentials for these voters to one site's cluster. */
 export async function putLogins(
   session: SiteSession,
   logins: ReadonlyMap<SiteName, VoterLogin>,
@@ -71,7 +71,7 @@ export async function putLogins(
   await Promise.all(peerLogins(session.site.fleet, session.site.name).map(put));
 }
 
-/** Names the Secrets with a site's logins that a person or an external store fills: `putLogins` leaves them as they are. */
+/** Returns the names of a site's login Secrets that a user or an external store manages. `putLogins` skips them. */
 export async function suppliedLogins(session: SiteSession): Promise<readonly string[]> {
   const names = peerLogins(session.site.fleet, session.site.name).map(async ({ secret: { namespace, name } }) => {
     const reference = { apiVersion: "v1", kind: "Secret", namespace, name };
@@ -81,7 +81,7 @@ export async function suppliedLogins(session: SiteSession): Promise<readonly str
   return (await Promise.all(names)).flat();
 }
 
-/** Writes the data unless a person or an operator owns the Secret. */
+/** Writes the data unless a user or a Kubernetes operator owns the Secret. */
 async function putOwn(
   session: SiteSession,
   secret: RequiredSecret,
@@ -99,7 +99,7 @@ async function putOwn(
       held === undefined
         ? await session.put("create", newSecret(session.site.fleet.name, secret, data))
         : await session.put("replace", { ...held, data });
-    // Otherwise another command wrote it meanwhile, perhaps the same.
+    // Retry if another command wrote it concurrently.
     if (isWritten) return;
   }
 }

@@ -18,7 +18,7 @@ export interface Surroundings {
   readonly contextOf: (site: SiteName) => string;
 }
 
-/** Names the keys that only a person can supply, and the command that does. */
+/** Reports the keys that the user must supply, with the command to run. */
 export function explainMissing(
   needs: readonly Known[],
   missing: readonly SecretKey[],
@@ -29,7 +29,7 @@ export function explainMissing(
   const { namespace = "", name = "", type = "Opaque" } = first?.secret ?? {};
   const keys = missing.map(({ key, purpose }) => `${key} (${purpose})`).join(", ");
   const kubectl = `kubectl --context ${first === undefined ? "SITE" : contextOf(first.site)} --namespace ${namespace}`;
-  const once = needs.length > 1 ? " Once is enough: the other sites get a copy." : "";
+  const once = needs.length > 1 ? " Run it once: the other sites get a copy." : "";
   return {
     code: "secret-missing",
     sites,
@@ -51,7 +51,7 @@ function createCommand(
   if (type === "kubernetes.io/tls" && !exists) return `${kubectl} create secret tls ${name} --cert=FILE --key=FILE`;
   const files = missing.map(({ key }) => `--from-file=${key}=FILE`).join(" ");
   const create = `create secret generic ${name}${type === "Opaque" ? "" : ` --type=${type}`} ${files}`;
-  // `create` refuses to add a key to a Secret that exists.
+  // `create` can't add a key to an existing Secret.
   return exists
     ? `${kubectl} ${create} --dry-run=client --output yaml | ${kubectl} apply --server-side --filename -`
     : `${kubectl} ${create}`;

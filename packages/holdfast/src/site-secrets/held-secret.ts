@@ -2,23 +2,23 @@ import type { RequiredSecret, SecretKey } from "../core/render/kubernetes/index.
 import type { SiteName } from "../core/spec/index.ts";
 import type { KubernetesObject, Manifest } from "../ports/index.ts";
 
-/** Marks a Secret whose values holdfast made or copied. Values of any other Secret belong to a person or to an external store and stay as they are. */
+/** Marks Secrets that holdfast generated or copied. Other Secrets belong to a user or an external store, and their values are never changed. */
 export const MADE_LABEL = "holdfast.dev/made-secret";
 
-/** Values as Kubernetes keeps them: in base64. */
+/** Base64-encoded values, as Kubernetes stores them. */
 export type SecretData = Readonly<Record<string, string>>;
 
 /** A required Secret, and its current state at a site. */
 export interface SecretNeed {
   readonly site: SiteName;
   readonly secret: RequiredSecret;
-  /** "unknown": the cluster didn't answer. */
+  /** "unknown" if the cluster didn't respond. */
   readonly held: KubernetesObject | "unknown" | undefined;
   /** Why it is unknown. */
   readonly problem?: string;
 }
 
-/** The cluster answered. */
+/** A required Secret whose state could be read. */
 export interface Known extends SecretNeed {
   readonly held: KubernetesObject | undefined;
 }
@@ -35,7 +35,7 @@ export function isMadeHere({ metadata }: KubernetesObject): boolean {
   return metadata.labels?.[MADE_LABEL] !== undefined;
 }
 
-/** An operator, for example External Secrets, writes this Secret and would undo every change. */
+/** True if an operator such as External Secrets manages this Secret and would revert changes. */
 export function isOwnedByOperator({ metadata }: KubernetesObject): boolean {
   return ((metadata["ownerReferences"] ?? []) as readonly unknown[]).length > 0;
 }

@@ -9,7 +9,7 @@ import type { Holder, Known, SecretData, SecretNeed } from "./held-secret.ts";
 
 export interface SecretWrite {
   readonly site: SiteName;
-  /** "create" fails if the Secret exists by now, "replace" if it was changed since it was read: the Secret is then read again. */
+  /** Both fail after a concurrent write. The Secret is then read again. */
   readonly kind: "create" | "replace";
   readonly manifest: Manifest;
 }
@@ -57,7 +57,7 @@ export function planSecret(needs: readonly SecretNeed[], sources: ValueSources):
   };
 }
 
-/** The first site that has a key counts. */
+/** Takes each key from the first site that has it. */
 function merge(holders: readonly Holder[]): SecretData {
   return Object.assign({}, ...holders.map(({ held }) => dataOf(held)).reverse()) as SecretData;
 }

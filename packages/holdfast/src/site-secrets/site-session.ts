@@ -6,11 +6,11 @@ import { dryRunOf } from "./dry-run-cluster.ts";
 /** A site of the fleet or its witness, with its cluster. */
 export interface SecretsSite {
   readonly name: SiteName;
-  /** The fleet as this site sees it: in a lab, each site reaches the others at addresses of its own. */
+  /** The fleet as seen from this site. In a lab, each site uses different addresses for the others. */
   readonly fleet: Fleet;
   /** Undefined if there is no connection to the site. */
   readonly cluster: Cluster | undefined;
-  /** Why there is no cluster. */
+  /** Why the connection failed. */
   readonly problem?: string;
 }
 
@@ -24,26 +24,26 @@ export interface WrittenSecret {
 
 const ANSWER_MS = 10_000;
 
-/** One site during one command. After its first failure it counts as unreachable, so that it delays the others only once. */
+/** A command's connection to one site. After the first failure the site counts as unreachable, so that it delays the others only once. */
 export class SiteSession {
   readonly site: SecretsSite;
   readonly #signal: AbortSignal;
   readonly #written = new Map<string, WrittenSecret>();
   #problem: string | undefined;
 
-  /** `dryRun`: writes stay in memory, where later reads find them. */
+  /** A dry run stores writes in memory instead of the cluster, and later reads return them. */
   constructor(site: SecretsSite, signal: AbortSignal, { dryRun = false } = {}) {
     this.site = dryRun && site.cluster !== undefined ? { ...site, cluster: dryRunOf(site.cluster) } : site;
     this.#signal = signal;
     if (site.cluster === undefined) this.#problem = site.problem ?? "the cluster can't be reached";
   }
 
-  /** Why the site can't be brought up to date now. */
+  /** Returns why the site can't be updated now. */
   problem(): string | undefined {
     return this.#problem;
   }
 
-  /** Returns undefined where the site doesn't answer. Rejects with a conflict, which the caller resolves by reading again. */
+  /** Returns undefined if the site doesn't respond. Rejects on a conflict, so that the caller can read again. */
   async ask<T>(question: (cluster: Cluster, signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
     if (this.site.cluster === undefined || this.#problem !== undefined) return undefined;
     const limit = AbortSignal.timeout(ANSWER_MS);
@@ -69,7 +69,7 @@ export class SiteSession {
     }
     const { namespace = "", name } = manifest.metadata;
     const id = `${namespace}/${name}`;
-    // A Secret that was created and then completed is a new one.
+    // A Secret that was created and then updated is reported as created.
     if (!this.#written.has(id)) this.#written.set(id, { site: this.site.name, namespace, name, action });
     return true;
   }

@@ -18,7 +18,7 @@ export interface SupplySecretsOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly chooseServerName: ChooseServerName;
-  /** A value that can't be guessed, in URL-safe characters. */
+  /** Returns a cryptographically random, URL-safe value. */
   readonly random: () => string;
   /** Values that the user passed to the command. */
   readonly given?: ValueSources["given"];
@@ -32,7 +32,7 @@ export interface SuppliedSecrets {
   readonly written: readonly WrittenSecret[];
   /** Problems that the user must fix before the sites can run. */
   readonly problems: readonly SecretProblem[];
-  /** Sites that were left out; the next call brings them up to date. */
+  /** Sites that were skipped. The next call updates them. */
   readonly unreachable: readonly { readonly site: SiteName; readonly reason: string }[];
 }
 
@@ -64,7 +64,7 @@ export async function supplySecrets(
   };
 }
 
-/** Otherwise all values come from a vault. */
+/** False if all values come from a vault. */
 function isMadeByHoldfast([first]: readonly SecretsSite[]): boolean {
   return first?.fleet.access.secrets.kind === "kubernetes";
 }
@@ -116,7 +116,7 @@ async function supply(needs: readonly Need[], sources: ValueSources): Promise<re
     for (const { site, kind, manifest } of plan.writes) {
       const need = needs.find(({ session }) => session.site.name === site);
       assert(need !== undefined, "only sites that need a Secret get it");
-      // If another command was first, the next round reads what it wrote.
+      // After a conflict, the next round reads the other command's value.
       await need.session.put(kind, manifest);
     }
     if (plan.writes.length === 0) break;

@@ -14,7 +14,7 @@ export interface VoterLogin {
 const LOOK_AGAIN_MS = 10;
 const FILLED_WITHIN_MS = 10_000;
 
-/** Creates the site's namespaces and the service account by which its peers vote. Everything else of a site can wait. */
+/** Creates only the site's namespaces and the service account that its peers use to vote. */
 export async function openSite(session: SiteSession): Promise<void> {
   const { fleet, name } = session.site;
   const manifests = renderSite(fleet, name).filter(
@@ -41,10 +41,7 @@ export async function loginAt(
   return undefined;
 }
 
-/**
- * JSON is YAML, too. `serverName` is a name that the server's certificate has, where it lacks the address: the connection is then verified
- * against that name.
- */
+/** Returns a kubeconfig as JSON, which is valid YAML. If `serverName` is set, the certificate is verified against it instead of the address. */
 export function kubeconfigFor(server: string, login: VoterLogin, serverName: string | undefined): string {
   const cluster = {
     server,
@@ -61,7 +58,7 @@ export function kubeconfigFor(server: string, login: VoterLogin, serverName: str
   });
 }
 
-/** Returns the server name in a login that `kubeconfigFor` made. */
+/** Returns the server name from a kubeconfig created by `kubeconfigFor`. */
 export function serverNameIn(login: string | undefined): string | undefined {
   if (login === undefined) return undefined;
   return /"tls-server-name":"([^"]+)"/.exec(decode(login))?.[1];

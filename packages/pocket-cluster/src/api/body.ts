@@ -6,7 +6,7 @@ import { goJsonError } from "./go-json.ts";
 /** Maximum object size, as in Kubernetes. */
 const BODY_BYTES_MAX = 3 << 20;
 
-/** The whole body; 413 as soon as it is known to be too long. */
+/** Reads the whole body. Throws 413 as soon as it exceeds the size limit. */
 export async function readBody(request: IncomingMessage): Promise<Buffer> {
   if (Number(request.headers["content-length"] ?? 0) > BODY_BYTES_MAX) throw tooLarge();
   const chunks: Buffer[] = [];
@@ -65,7 +65,7 @@ export function parseJson(body: Buffer, problem: (why: string) => ApiError): unk
 export async function parseYaml(body: Buffer): Promise<unknown> {
   const text = body.toString("utf8");
   try {
-    // JSON is YAML, and what clients send as YAML mostly is JSON.
+    // Try JSON first: it is valid YAML, and most clients send it.
     return JSON.parse(text) as unknown;
   } catch {
     const { parse } = await import("yaml");
@@ -77,7 +77,7 @@ export async function parseYaml(body: Buffer): Promise<unknown> {
   }
 }
 
-/** Loaded when first needed, as the table of messages is large and most clients speak JSON. */
+/** Loads the decoder lazily, because its table is large and most clients send JSON. */
 async function parseProtobuf(body: Buffer, kind: string): Promise<unknown> {
   const { decodeProtobuf, WireError } = await import("./protobuf/index.ts");
   try {

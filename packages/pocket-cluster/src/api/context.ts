@@ -5,7 +5,7 @@ import type { Accepted } from "./negotiation.ts";
 import type { ObjectStore, ResourceType } from "../store/index.ts";
 import type { ResourceTarget } from "./target.ts";
 
-/** One request, authenticated. */
+/** An authenticated request. */
 export interface Call {
   readonly method: string;
   readonly path: string;
@@ -30,7 +30,7 @@ export interface Cluster {
   readonly closing: AbortSignal;
 }
 
-/** A resource that is computed, not stored: reviews and metrics. `verbs` of its type say which of the functions it has. */
+/** A resource that is computed instead of stored, such as reviews and metrics. `type.verbs` lists the supported operations. */
 export interface ComputedResource {
   readonly type: ResourceType;
   readonly create?: (call: Call, target: ResourceTarget, body: unknown) => object;

@@ -2,24 +2,19 @@ import type { Readable, Writable } from "node:stream";
 import type { ObjectStore } from "../store/contract.ts";
 import type { Pki } from "./pki/index.ts";
 
-/** What `startApiServer` needs. Every address listens on the same port; port 0 takes a free one (of the first address) for all. */
+/** Options for `startApiServer`. All addresses use the same port. Port 0 selects a port that is free on the first address. */
 export interface ApiServerOptions {
   readonly store: ObjectStore;
   readonly pki: Pki;
   readonly addresses: readonly string[];
   readonly port: number;
-  /**
-   * Resolves once every change made so far is on disk. A write is answered only after it (see `persistence`). Absent: the store is
-   * kept in memory only.
-   */
-  readonly flushed?: () => Promise<void>;
   readonly extensions?: ApiExtensions;
   /** Returns Unix milliseconds, for ages in tables and token expiry. Defaults to the system clock. */
   readonly now?: () => number;
 }
 
 export interface ApiServer {
-  /** For example `https://127.21.0.1:6443`, of the first address. */
+  /** URL of the first address, such as `https://127.21.0.1:6443`. */
   readonly url: string;
   readonly port: number;
   /** Ends all watches and log streams, then resolves. */
@@ -32,9 +27,9 @@ export interface ApiExtensions {
   readonly podLogs?: (namespace: string, name: string, options: PodLogOptions) => AsyncIterable<Buffer>;
   /** Runs a program in the container's environment. Throws `ApiError` if the container doesn't run. */
   readonly execute?: (namespace: string, name: string, request: ExecRequest) => Execution;
-  /** Present: `metrics.k8s.io/v1beta1` is served. */
+  /** If set, `metrics.k8s.io/v1beta1` is served. */
   readonly metrics?: () => UsageMetrics;
-  /** Components that must be ready before `/readyz` says so, for example `{ name: "node", ready: true }`. */
+  /** Readiness checks for `/readyz`, for example `{ name: "node", ready: true }`. */
   readonly readiness?: () => readonly { readonly name: string; readonly ready: boolean }[];
 }
 
@@ -42,7 +37,7 @@ export interface ExecRequest {
   readonly container: string;
   /** The program and its arguments, with paths as the container sees them. */
   readonly command: readonly string[];
-  /** Whether it has a terminal, as a shell needs. */
+  /** Whether to allocate a terminal. */
   readonly tty: boolean;
 }
 
@@ -56,7 +51,7 @@ export interface Execution {
 }
 
 export interface PodLogOptions {
-  /** Absent: the pod's only container, or the one named by `kubectl.kubernetes.io/default-container`, chosen by the API server. */
+  /** If the request names none, the API server uses the pod's only container, or the one in `kubectl.kubernetes.io/default-container`. */
   readonly container: string;
   readonly follow: boolean;
   readonly previous: boolean;
@@ -64,12 +59,12 @@ export interface PodLogOptions {
   readonly tailLines?: number;
   readonly sinceSeconds?: number;
   readonly limitBytes?: number;
-  /** Ends a followed log when the client has gone. */
+  /** Stops following the log when the client disconnects. */
   readonly signal: AbortSignal;
 }
 
 export interface UsageMetrics {
-  /** ms since the epoch: the end of the window that the figures are averages of. */
+  /** End of the averaging window, in Unix milliseconds. */
   readonly measuredAt: number;
   readonly windowMs: number;
   readonly nodes: readonly { readonly name: string; readonly usage: Usage }[];

@@ -134,7 +134,7 @@ function groupOf(name: string, versions: readonly string[]): object {
 interface SubresourceRow {
   readonly group?: string;
   readonly version?: string;
-  /** Absent: the resource's own. */
+  /** Defaults to the kind of the parent resource. */
   readonly kind?: string;
   readonly verbs: readonly string[];
 }
@@ -179,7 +179,7 @@ function resourceRows(type: ResourceType, store: ObjectStore): readonly object[]
 }
 
 function aggregatedRow(type: ResourceType, isCustom: boolean): object {
-  // A quirk of real servers: the kind's group and version are empty where they are the resource's own.
+  // For built-in types, Kubernetes leaves the kind's group and version empty if they match the resource's.
   const own = isCustom ? { group: type.group, version: type.version } : { group: "", version: "" };
   const subresources = [...type.subresources].sort(compare).map((name) => {
     const { group, version, kind = type.kind, verbs } = SUBRESOURCES[name];

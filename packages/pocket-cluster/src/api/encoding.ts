@@ -1,6 +1,6 @@
 import type { KubeObject } from "../store/index.ts";
 
-/** Objects of the store never change, so each is encoded once, for every answer and every watch. */
+/** Stored objects are immutable, so their JSON is cached for all responses and watches. */
 const encoded = new WeakMap<KubeObject, string>();
 
 /** An object as JSON, `kind` and `apiVersion` first, as a real server writes it. */
@@ -14,7 +14,7 @@ export function encodeObject(object: KubeObject): string {
   return json;
 }
 
-/** An item of a list of built-in objects, which does not repeat the kind and version that the list's own imply. */
+/** Encodes a list item of a built-in type, without `kind` and `apiVersion`. */
 export function encodeItem(object: KubeObject): string {
   const head = `{"kind":${JSON.stringify(object.kind)},"apiVersion":${JSON.stringify(object.apiVersion)},`;
   return `{${encodeObject(object).slice(head.length)}`;

@@ -36,7 +36,7 @@ export function podExec({ extensions }: Cluster, { query, headers }: Call, objec
   const container = containerOf(pod, query.get("container"));
   if (headers.upgrade?.toLowerCase() !== "websocket")
     throw badRequest(
-      "this cluster speaks WebSocket only: use kubectl 1.31 or newer, without KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false",
+      "this cluster supports only WebSocket: use kubectl 1.31 or newer, without KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false",
     );
   const tty = booleanOption(query, "tty") === true;
   const hasInput = booleanOption(query, "stdin") === true;
@@ -75,7 +75,7 @@ function serve(client: WebSocket, { stdin, stdout, stderr, ended, kill }: Execut
   void ended.then((exitCode) => finish(client, exitCode === 0 ? { status: "Success" } : failure(exitCode)));
 }
 
-/** One chunk at a time, so that a slow reader slows the program. */
+/** Forwards one chunk at a time, for backpressure. */
 function forward(output: Readable, channel: number, client: WebSocket): void {
   output.on("data", (chunk: Buffer) => {
     output.pause();

@@ -9,7 +9,7 @@ export function goJsonError(text: string): string {
     if (error instanceof SyntaxProblem) return error.message;
     throw error;
   }
-  // Go's grammar is JSON's: what JSON.parse refused, the scanner refuses, except for surrogate details that Go repairs.
+  // Fallback: the scanner rejects the same input as JSON.parse, except for invalid surrogates, which Go repairs.
   return "invalid JSON";
 }
 

@@ -87,7 +87,7 @@ function metricsType(resource: string, kind: string, namespaced: boolean): Resou
   };
 }
 
-/** Named and labelled as the object that was measured, so that selectors work. */
+/** Copies the name and labels of the measured object, so that selectors work. */
 function metadataOf(
   store: ObjectStore,
   resource: string,

@@ -4,8 +4,8 @@ import type { FieldRow, KubeObject, ObjectStore, ResourceType, ValueName } from 
 import { at, items, text } from "./tables/reading.ts";
 
 /**
- * OpenAPI v3 documents, one a group version, as kubectl reads them for `apply`, `explain` and validation: made from the store's
- * type table (its fields, lists that merge by key, required fields) and from the schemas of CustomResourceDefinitions.
+ * OpenAPI v3 documents, one per group version, which kubectl uses for `apply`, `explain` and validation. They are
+ * generated from the store's type table and the schemas of CustomResourceDefinitions.
  */
 export interface OpenApi {
   index(): object;
@@ -25,7 +25,7 @@ export function openApi(store: ObjectStore): OpenApi {
     }
     return byPath;
   };
-  /** Changes when the document does: what the process serves, and the definitions of custom resources. */
+  /** Hashes the document's inputs: the served types and the versions of their CustomResourceDefinitions. */
   const hashOf = (path: string, types: readonly ResourceType[]): string => {
     const versions = types.map((type) => definitionOf(store, type)?.metadata.resourceVersion ?? "");
     return createHash("sha256")
@@ -148,7 +148,7 @@ function definitionOf(store: ObjectStore, type: ResourceType): KubeObject | unde
 
 const META = "meta.v1.ObjectMeta";
 
-/** The table's "core.v1.Pod" under the name that Kubernetes gives it, "io.k8s.api.core.v1.Pod". */
+/** Converts a table name ("core.v1.Pod") to its Kubernetes name ("io.k8s.api.core.v1.Pod"). */
 function schemaName(struct: string): string {
   if (struct.startsWith("meta.")) return `io.k8s.apimachinery.pkg.apis.${struct}`;
   if (struct.startsWith("apiextensions.")) return `io.k8s.apiextensions-apiserver.pkg.apis.${struct}`;
@@ -159,7 +159,7 @@ function reference(name: string): string {
   return `#/components/schemas/${name}`;
 }
 
-/** Adds a structure and all that it refers to; structures may refer to themselves. */
+/** Adds a struct and all types that it references. Structs may be recursive. */
 function addStruct(schemas: Record<string, Schema>, struct: string): string {
   const name = schemaName(struct);
   if (schemas[name] !== undefined) return name;

@@ -49,7 +49,7 @@ export function listOptions(query: URLSearchParams): ListOptions {
   return options;
 }
 
-/** From the query and, where the client sent one, a DeleteOptions body; the body wins. */
+/** Reads delete options from the query and the optional DeleteOptions body. The body takes precedence. */
 export function deleteOptions(query: URLSearchParams, body: unknown): DeleteOptions {
   const given = (body ?? {}) as Readonly<Record<string, unknown>>;
   const options: Draft<DeleteOptions> = {};

@@ -88,7 +88,7 @@ function rootPaths(discovery: Discovery): readonly string[] {
   return ["/api", "/api/v1", "/apis", ...apis, "/healthz", "/livez", "/openapi/v3", "/readyz", "/version"].sort();
 }
 
-/** `?verbose` names each check, `/readyz/NAME` asks for one, `?exclude=NAME` leaves one out. */
+/** `?verbose` lists all checks, `/readyz/NAME` runs one, and `?exclude=NAME` skips one. */
 function health(cluster: Cluster, root: string, only: string, query: URLSearchParams): Answer {
   const extra = root === "readyz" ? (cluster.extensions.readiness?.() ?? []) : [];
   const excluded = query.getAll("exclude");

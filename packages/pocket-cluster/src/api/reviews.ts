@@ -137,7 +137,7 @@ function rulesStatus(authorizer: Authorizer, user: User, namespace: string | und
   };
 }
 
-/** A real server notes who set which field even on objects that it does not keep. */
+/** Adds managedFields, which Kubernetes returns even for objects that it doesn't store. */
 function managed(metadata: unknown, fields: object, apiVersion: string, now: number): object {
   return {
     ...(metadata as object | undefined),

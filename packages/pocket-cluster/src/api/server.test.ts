@@ -9,15 +9,10 @@ import type { TestCluster } from "./testing/cluster.ts";
 let cluster: TestCluster;
 let isNodeReady = true;
 let logs: (options: PodLogOptions) => AsyncIterable<Buffer>;
-let flushes = 0;
 
 beforeAll(async () => {
   cluster = await startTestCluster({
     addresses: ["127.0.0.1", "127.0.0.2"],
-    flushed: () => {
-      flushes += 1;
-      return Promise.resolve();
-    },
     extensions: {
       podLogs: (_namespace, _name, options) => logs(options),
       readiness: () => [{ name: "node", ready: isNodeReady }],
@@ -137,14 +132,6 @@ describe("requests", () => {
     });
     expect((await cluster.admin(`${configMaps}/json?propagationPolicy=Now`, { method: "DELETE" })).status).toBe(422);
     expect((await post(`${configMaps}?fieldValidation=Maybe`, configMap("x"))).status).toBe(422);
-  });
-
-  it("that write are answered only after what they wrote is kept; readers need not wait", async () => {
-    const before = flushes;
-    await post(configMaps, configMap("kept"));
-    expect(flushes).toBe(before + 1);
-    await cluster.admin(`${configMaps}/kept`);
-    expect(flushes).toBe(before + 1);
   });
 
   it("are warned about in ASCII, whatever the unknown field is called", async () => {

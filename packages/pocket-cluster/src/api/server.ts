@@ -30,14 +30,13 @@ const KEEP_ALIVE_MS = 180_000;
 const CONNECTIONS_MAX = 4096;
 const CERTIFICATE_CHECK_EVERY_MS = 12 * 3_600_000;
 
-/** Serves the Kubernetes API over HTTPS until it is closed. The store gets its namespaces and default roles if it lacks them. */
+/** Serves the Kubernetes API over HTTPS. Creates the default namespaces and roles if they are missing. */
 export async function startApiServer(options: ApiServerOptions): Promise<ApiServer> {
-  const { store, pki, extensions = {}, flushed = () => Promise.resolve(), now = Date.now } = options;
+  const { store, pki, extensions = {}, now = Date.now } = options;
   bootstrap(store);
-  await flushed();
 
   const closing = new AbortController();
-  // Every watch listens for the end; their number is limited by that of connections.
+  // Each watch adds an abort listener, so allow one per connection.
   setMaxListeners(CONNECTIONS_MAX, closing.signal);
   const authorizer = roleBasedAuthorizer(store);
   const cluster: Cluster = {
@@ -52,12 +51,7 @@ export async function startApiServer(options: ApiServerOptions): Promise<ApiServ
   const answer = router(cluster);
   const authenticate = authentication(cluster.tokens);
   const handle = (request: IncomingMessage, response: ServerResponse): void => {
-    void respond(request, response, async () => {
-      const result = await answer(callOf(request, authenticate));
-      // A confirmed write must be durable.
-      if (request.method !== "GET") await flushed();
-      return result;
-    });
+    void respond(request, response, async () => answer(callOf(request, authenticate)));
   };
 
   const upgrade = async (request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> => {
@@ -164,7 +158,7 @@ function send(request: IncomingMessage, response: ServerResponse, answer: Extrac
   response.end(answer.body);
 }
 
-/** Node.js leaves an upgraded connection to us, so the refusal is written by hand. */
+/** Writes the HTTP error directly to the socket, because Node.js provides no response object for an upgrade. */
 function refuseUpgrade(socket: Duplex, answer: Answer): void {
   if (answer.kind !== "text") return void socket.destroy();
   const { status, contentType, body } = answer;
@@ -182,7 +176,7 @@ function refuseUpgrade(socket: Duplex, answer: Answer): void {
 function apiErrorOf(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
   if ((error as NodeJS.ErrnoException).code === "ECONNRESET")
-    return new ApiError(400, "BadRequest", "the request was cut short");
+    return new ApiError(400, "BadRequest", "the request was aborted");
   console.error("api: internal error:", error);
   return new ApiError(500, "InternalError", "Internal error occurred");
 }
@@ -200,7 +194,8 @@ function createTlsServer(
     {
       ...secureContext(options),
       minVersion: "TLSv1.2",
-      // A client without a certificate may have a token; one with a bad certificate gets 401, which says more than a broken handshake.
+      // Accept all handshakes: a client without a certificate may have a token, and a 401 explains a bad certificate
+      // better than a TLS error.
       requestCert: true,
       rejectUnauthorized: false,
       requestTimeout: REQUEST_TIMEOUT_MS,

@@ -44,7 +44,7 @@ function limits(query: URLSearchParams): Pick<PodLogOptions, "tailLines" | "sinc
   };
 }
 
-/** The container that was named, or the only one, or the one that the pod's annotation names. */
+/** Selects the requested container, the pod's only container, or the default from its annotation. */
 export function containerOf(pod: Pod, named: string | null): string {
   const names = [...(pod.spec.initContainers ?? []), ...pod.spec.containers].map((container) => container.name);
   if (named !== null && named !== "") {
@@ -150,7 +150,7 @@ function spend({ store }: Cluster, budget: DisruptionBudget, isDryRun: boolean):
   );
 }
 
-/** Puts a pod on a node, once. */
+/** Assigns a pod to a node. Fails if it is already assigned. */
 export function bindPod(cluster: Cluster, key: ObjectKey, body: unknown): object {
   const { store } = cluster;
   const pod = store.get(key) as Pod;
@@ -171,7 +171,7 @@ export function bindPod(cluster: Cluster, key: ObjectKey, body: unknown): object
 const TOKEN_SECONDS_MIN = 600;
 const TOKEN_SECONDS_MAX = 2 ** 32;
 
-/** `authentication.k8s.io/v1` TokenRequest: a token for a service account, bound to a pod if the request says so. */
+/** Handles a TokenRequest: issues a service account token, optionally bound to a pod. */
 export function createToken(cluster: Cluster, key: ObjectKey, body: unknown): object {
   const spec = (body as { readonly spec?: TokenRequestSpec } | null)?.spec ?? {};
   const expirationSeconds = spec.expirationSeconds ?? 3600;
@@ -225,7 +225,7 @@ function boundPod(
   uid = "",
 ): { readonly name: string; readonly uid: string } {
   const type = store.findType("", "v1", "pods");
-  if (type === undefined) throw new Error("the store serves no pods");
+  if (type === undefined) throw new Error("the store doesn't serve pods");
   const pod = store.get({ type, namespace, name });
   if (uid !== "" && uid !== pod.metadata.uid) {
     throw new ApiError(

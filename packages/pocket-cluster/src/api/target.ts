@@ -21,7 +21,7 @@ interface PathTarget {
 
 const NAMESPACE_SUBRESOURCES = new Set(["status", "finalize"]);
 
-/** As the server's RequestInfo: `/api/v1/...` and `/apis/GROUP/VERSION/...`, with `namespaces/NAME/` for namespaced resources. */
+/** Parses a path like Kubernetes' RequestInfo: `/api/v1/...` or `/apis/GROUP/VERSION/...`, with `namespaces/NAME/` for namespaced resources. */
 export function parseTarget(path: string): Target {
   const segments = path.split("/").filter((segment) => segment !== "");
   const isCore = segments[0] === "api";

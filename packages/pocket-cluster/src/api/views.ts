@@ -6,7 +6,7 @@ import { encodeItem, encodeObject } from "./encoding.ts";
 import { columnsOf, partialMetadata, renderTable } from "./tables/index.ts";
 import type { TableOptions } from "./tables/index.ts";
 
-/** Objects and lists in the view that the client accepts: whole, metadata only, or as a table. */
+/** Renders objects and lists in the requested view: full, metadata only, or table. */
 
 export async function showObject(
   cluster: Cluster,
@@ -57,7 +57,7 @@ export async function showList(cluster: Cluster, call: Call, type: ResourceType,
   }
 }
 
-/** Anything else that a handler computed. */
+/** Responds with a computed value as JSON. */
 export async function showValue(call: Call, status: number, value: object): Promise<Answer> {
   return show(call, status, JSON.stringify(value));
 }
@@ -93,7 +93,7 @@ async function show(call: Call, status: number, json: string): Promise<Answer> {
 
 const customTypes = new WeakMap<ResourceType, boolean>();
 
-/** A list of custom objects repeats kind and version on each item; one of built-in objects does not. */
+/** List items include their kind and version only for custom resources. */
 function isCustom({ store }: Cluster, type: ResourceType): boolean {
   let custom = customTypes.get(type);
   if (custom === undefined) {

@@ -10,9 +10,9 @@ import { includeObjectOf } from "./views.ts";
 /** Backlog limit. A slower client is disconnected and must list again. */
 const UNREAD_BYTES_MAX = 4 << 20;
 const BOOKMARK_EVERY_MS = 60_000;
-/** Without `timeoutSeconds` a watch ends after 30 to 60 minutes, so that clients do not all return at once. */
+/** Without `timeoutSeconds`, a watch ends after 30 to 60 minutes, so that clients don't all reconnect at once. */
 const TIMEOUT_MIN_SECONDS = 1800;
-/** A day: timers support no longer delays, and clients can restart a watch. */
+/** Capped at one day, because very long delays overflow timers. Clients can restart a watch. */
 const TIMEOUT_MAX_SECONDS = 86_400;
 
 /** Streams the changes of a type as lines of JSON. */
@@ -74,9 +74,9 @@ export function watchAnswer(cluster: Cluster, call: Call, type: ResourceType, na
 }
 
 interface Start {
-  /** Absent: the present objects come first, as ADDED. */
+  /** If undefined, the watch starts with an ADDED event for each existing object. */
   readonly resourceVersion: string | undefined;
-  /** Tell the client where the present objects end (`sendInitialEvents`). */
+  /** Whether to mark the end of the initial events (`sendInitialEvents`). */
   readonly announceEnd: boolean;
 }
 
@@ -99,7 +99,7 @@ function startOf(cluster: Cluster, query: URLSearchParams): Start {
   }
 }
 
-/** Gathers what happens in one turn of the event loop into one write. */
+/** Batches the events of one event loop turn into a single write. */
 class EventStream {
   readonly #encode: (event: WatchEvent) => string;
   #pending: string[] = [];

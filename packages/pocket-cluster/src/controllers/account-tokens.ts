@@ -19,7 +19,7 @@ const TYPE = "kubernetes.io/service-account-token";
 const ACCOUNT_NAME = "kubernetes.io/service-account.name";
 const ACCOUNT_UID = "kubernetes.io/service-account.uid";
 
-/** Fills Secrets of type `kubernetes.io/service-account-token`, and deletes those whose service account is not there. */
+/** Populates Secrets of type `kubernetes.io/service-account-token`, and deletes those whose service account doesn't exist. */
 export function accountTokenController(
   context: ControllerContext,
   rootCertificate: string,

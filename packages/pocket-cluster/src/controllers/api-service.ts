@@ -10,7 +10,7 @@ export interface ApiEndpoint {
 
 const NAME = "kubernetes";
 
-/** Keeps the Service `kubernetes` in `default`, by which programs in the cluster find the API server. */
+/** Maintains the Service `default/kubernetes`, which pods use to reach the API server. */
 export function apiServiceController(context: ControllerContext, clusterIP: string, endpoint: ApiEndpoint): Controller {
   const services = context.objects<Service>("v1", "Service");
   const slices = context.objects<EndpointSlice>("discovery.k8s.io/v1", "EndpointSlice");

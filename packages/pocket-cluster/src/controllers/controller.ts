@@ -7,7 +7,7 @@ import type { KubeObject, ObjectStore } from "../store/contract.ts";
 export interface Timers {
   /** Wall time in ms since the epoch. */
   now(): number;
-  /** Calls `action` once after `ms` (0: after what is going on now); the returned function cancels that. */
+  /** Calls `action` once after `ms`, asynchronously even for 0. Returns a function that cancels the timer. */
   after(ms: number, action: () => void): () => void;
 }
 
@@ -16,7 +16,7 @@ export interface ControllerContext {
   readonly timers: Timers;
   /** Reports a failed reconciliation, which is then retried. */
   readonly report: (controller: string, key: string, error: unknown) => void;
-  /** Objects as this component sees and writes them. */
+  /** Returns typed access to the objects of one kind. */
   readonly objects: <T extends KubeObject>(apiVersion: string, kind: string) => Resource<T>;
   readonly events: (component: string) => EventRecorder;
 }

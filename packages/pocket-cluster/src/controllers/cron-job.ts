@@ -8,7 +8,7 @@ import type { CronSchedule } from "./cron-schedule.ts";
 /** Maximum number of missed runs to examine. Beyond it, the schedule restarts from now. */
 const MISSED_MAX = 100;
 
-/** Starts a Job at each time of a CronJob's schedule. */
+/** Creates Jobs on each CronJob's schedule. */
 export function cronJobController(context: ControllerContext): Controller {
   const crons = context.objects<CronJob>("batch/v1", "CronJob");
   const jobs = context.objects<Job>("batch/v1", "Job");

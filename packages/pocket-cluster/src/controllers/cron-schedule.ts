@@ -1,4 +1,4 @@
-/** When a CronJob's schedule comes next: five fields or a name (crontab(5), as robfig/cron reads them), in a time zone. */
+/** A parsed CronJob schedule with its time zone. Supports five fields or a macro from crontab(5), like robfig/cron. */
 export interface CronSchedule {
   /** ms since the epoch of the first match after `after`; `undefined` when there is none in the next five years (30 February). */
   next(after: number): number | undefined;
@@ -34,7 +34,7 @@ export function parseCronSchedule(text: string, timeZone = "UTC"): CronSchedule 
   if (weekdays.has(7)) weekdays.add(0);
   const offset = zoneOffset(timeZone);
   if (offset === undefined) return undefined;
-  // When both days are restricted either one is enough; `*` restricts nothing.
+  // If both day fields are restricted, either may match. `*` isn't a restriction.
   const isAny = (field: string | undefined): boolean => field === undefined || /^[*?]/.test(field);
   const dayMatches = (local: Date): boolean => {
     const inMonth = days.has(local.getUTCDate());
@@ -47,7 +47,7 @@ export function parseCronSchedule(text: string, timeZone = "UTC"): CronSchedule 
       let at = Math.floor(after / MINUTE_MS) * MINUTE_MS + MINUTE_MS;
       const end = after + 5 * 366 * DAY_MS;
       while (at <= end) {
-        // The wall clock's reading as if it were UTC, so that its fields can be read and rounded.
+        // Treat local time as UTC, so that its fields can be read and rounded.
         const wall = at + offset(at);
         const local = new Date(wall);
         if (!months.has(local.getUTCMonth() + 1) || !dayMatches(local)) at += DAY_MS - (wall % DAY_MS);
@@ -83,7 +83,7 @@ function parseField(
   return result;
 }
 
-/** How far a zone's wall clock is ahead of UTC at a moment, in ms. */
+/** Returns a function that gives the zone's UTC offset in ms at a given time. */
 function zoneOffset(timeZone: string): ((at: number) => number) | undefined {
   if (timeZone === "UTC" || timeZone === "Etc/UTC") return () => 0;
   try {

@@ -9,7 +9,7 @@ import { createPod, msUntilAvailable, nonZero } from "./replica-set.ts";
 
 const REVISION_LABEL = "controller-revision-hash";
 
-/** One pod on each node that the template's node selector allows. */
+/** Runs one pod on each node that matches the template's node selector. */
 export function daemonSetController(context: ControllerContext): Controller {
   const sets = context.objects<DaemonSet>("apps/v1", "DaemonSet");
   const pods = context.objects<Pod>("v1", "Pod");

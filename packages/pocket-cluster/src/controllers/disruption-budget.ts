@@ -19,7 +19,7 @@ export function disruptionBudgetController(context: ControllerContext): Controll
     ["ReplicaSet", "StatefulSet"].map((kind) => [kind, context.objects<Scalable>("apps/v1", kind)]),
   );
 
-  /** How many pods there should be: as their workloads specify, or the current number without a workload. */
+  /** Returns the expected pod count: the workloads' replicas, or the current count if there is no workload. */
   const expectedOf = (selected: readonly Pod[]): number => {
     const owners = new Map(selected.map((pod) => [controllerOf(pod)?.uid ?? pod.metadata.uid, pod]));
     return [...owners.values()].reduce((sum, pod) => {

@@ -11,7 +11,7 @@ interface Event extends KubeObject {
   readonly eventTime?: string | null;
 }
 
-/** Events are kept for an hour, as by an API server. */
+/** Deletes Events after one hour, like kube-apiserver. */
 export function eventExpiry(context: ControllerContext): Controller {
   const events = context.objects<Event>("v1", "Event");
   const timeOf = (event: Event): number =>

@@ -98,7 +98,7 @@ export function garbageCollector(context: ControllerContext): Controller {
     if (blocking === 0 || dependentsOf(uid).length === 0) dropFinalizer(key, FOREGROUND);
   };
 
-  /** An owner in another namespace cannot be one (Kubernetes forbids it), so it counts as gone. */
+  /** Kubernetes forbids cross-namespace owner references, so treat such an owner as deleted. */
   const isAlive = ({ uid }: OwnerReference, dependent: KubeObject): boolean => {
     const key = uids.get(uid);
     const owner = key === undefined ? undefined : objects.get(key);
@@ -144,7 +144,7 @@ export function garbageCollector(context: ControllerContext): Controller {
       if (concerns(entry.object)) enqueue(entry.key);
     } else if (before !== undefined) {
       for (const dependent of dependentsOf(before.metadata.uid)) enqueue(dependent);
-      // An owner may have waited for this one.
+      // Requeue the owners, whose deletion may have been blocked by this dependent.
       for (const { uid } of before.metadata.ownerReferences ?? []) {
         const owner = uids.get(uid);
         if (owner !== undefined) enqueue(owner);

@@ -1,7 +1,7 @@
-/** No vowels and no digits that look like letters, so that no word comes out by accident (apimachinery's rand.SafeEncodeString). */
+/** Omits vowels and similar-looking digits, to avoid generating words (apimachinery's rand.SafeEncodeString). */
 const SAFE = "bcdfghjklmnpqrstvwxz2456789";
 
-/** A short name for a template: the same for the same content, whatever the order of its keys. */
+/** Returns a short hash of a template, independent of key order. */
 export function templateHash(template: unknown, collisions = 0): string {
   const text = canonical(template) + (collisions === 0 ? "" : `#${collisions}`);
   let rest = (BigInt(fnv1a(text, 0x811c9dc5)) << 32n) | BigInt(fnv1a(text, 0x01234567));

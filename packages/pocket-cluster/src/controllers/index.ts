@@ -31,7 +31,7 @@ export interface ControllersOptions {
   /** CA certificate of the API server, in PEM. */
   readonly rootCertificate: string;
   readonly issueSecretToken: IssueSecretToken;
-  /** The Service `kubernetes`: its own address and where it leads. */
+  /** Cluster IP and endpoint of the `kubernetes` Service. */
   readonly apiService: { readonly clusterIP: string; readonly endpoint: ApiEndpoint };
   /** Where Services of type LoadBalancer and Ingresses are published. */
   readonly externalAddress: string;
@@ -41,7 +41,7 @@ export interface ControllersOptions {
   readonly report: (controller: string, key: string, error: unknown) => void;
 }
 
-/** Starts every controller and the scheduler. Pure logic on the store: the simulator runs the same. */
+/** Starts all controllers and the scheduler. They do no I/O, so the simulator runs the same code. */
 export function startControllers(options: ControllersOptions): Controller {
   const context = controllerContext(options.store, options.timers, options.report);
   const controllers = [

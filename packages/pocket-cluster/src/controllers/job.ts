@@ -9,7 +9,7 @@ const INDEX_ANNOTATION = "batch.kubernetes.io/job-completion-index";
 const BACKOFF_FIRST_MS = 10_000;
 const BACKOFF_MAX_MS = 600_000;
 
-/** Runs pods until as many as a Job wants have succeeded, or too many have failed. */
+/** Runs a Job's pods until enough have succeeded or too many have failed. */
 export function jobController(context: ControllerContext): Controller {
   const jobs = context.objects<Job>("batch/v1", "Job");
   const pods = context.objects<Pod>("v1", "Pod");

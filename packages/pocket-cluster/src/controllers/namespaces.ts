@@ -61,7 +61,7 @@ export function namespaceController(context: ControllerContext, rootCertificate:
     }
     return left;
   };
-  /** Whether it is still there after that. */
+  /** Deletes an object. Returns true if it still exists because it is terminating. */
   const deleteIfThere = (key: ObjectKey): boolean => {
     try {
       return store.delete(key, { propagationPolicy: "Background" }) !== undefined;
@@ -90,7 +90,7 @@ export function namespaceController(context: ControllerContext, rootCertificate:
   ]);
 }
 
-/** Each stored kind once: several versions of one are the same objects. */
+/** Returns one type per stored resource, because all versions of a resource share the same objects. */
 export function storedTypes({ store }: ControllerContext): ReturnType<typeof store.types> {
   const seen = new Set<string>();
   return store.types().filter(({ group, resource, verbs }) => {

@@ -26,7 +26,7 @@ interface Volume extends KubeObject {
 const PROTECTION = "kubernetes.io/pvc-protection";
 const STORAGE_CLASS = "standard";
 
-/** Gives each claim a volume of its own (a folder of the node) at once, and keeps it as long as the claim or a pod that uses it lives. */
+/** Immediately provisions a volume (a folder on the node) for each claim. Keeps it while the claim or a pod that uses it exists. */
 export function persistentVolumeController(context: ControllerContext): Controller {
   const claims = context.objects<Claim>("v1", "PersistentVolumeClaim");
   const volumes = context.objects<Volume>("v1", "PersistentVolume");
@@ -71,7 +71,7 @@ export function persistentVolumeController(context: ControllerContext): Controll
         persistentVolumeReclaimPolicy: "Delete",
         storageClassName: claim.spec.storageClassName ?? STORAGE_CLASS,
         volumeMode: claim.spec.volumeMode ?? "Filesystem",
-        // Below the node's data folder.
+        // Relative to the node's data folder.
         local: { path: `volumes/${name}` },
       },
     });

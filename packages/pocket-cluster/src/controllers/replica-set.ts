@@ -58,7 +58,7 @@ function adjust(set: ReplicaSet, active: readonly Pod[], pods: Resource<Pod>, ev
   }
 }
 
-/** A pod from a workload's template, named by the server. */
+/** Creates a pod from a workload's template, with a generated name. */
 export function createPod(
   pods: Resource<Pod>,
   owner: KubeObject,
@@ -112,12 +112,12 @@ function statusOf(set: ReplicaSet, active: readonly Pod[], now: number): object 
   };
 }
 
-/** The API leaves counters of zero out. */
+/** Omits counters that are zero, as Kubernetes does. */
 export function nonZero(counters: Readonly<Record<string, number>>): Readonly<Record<string, number>> {
   return Object.fromEntries(Object.entries(counters).filter(([, value]) => value !== 0));
 }
 
-/** When the next ready pod will have been ready for long enough. */
+/** Returns the time until the next ready pod reaches `minReadySeconds`. */
 export function msUntilAvailable(pods: readonly Pod[], minReadySeconds: number, now: number): number | undefined {
   const waits = pods
     .filter((pod) => isPodReady(pod) && !isPodAvailable(pod, minReadySeconds, now))

@@ -25,7 +25,7 @@ export function scheduler(context: ControllerContext): Controller {
     if (node === undefined) {
       if (reason !== "SchedulingGated") events.record(pod, "Warning", "FailedScheduling", message);
       pods.updateStatus(pod, withScheduled(pod, "False", reason, message, context.timers.now()));
-      return undefined; // A change of a node or of the pod brings it back.
+      return undefined; // The pod is requeued when it or a node changes.
     }
     const bound = pods.update({ ...pod, spec: { ...pod.spec, nodeName: node.metadata.name } });
     if (bound === undefined) return undefined;

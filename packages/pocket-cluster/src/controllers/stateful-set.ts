@@ -14,7 +14,7 @@ interface Revision extends KubeObject {
   readonly revision: number;
 }
 
-/** Keeps numbered pods, each with its own name and volumes; in order, one at a time, unless the set says Parallel. */
+/** Manages StatefulSet pods, with stable names and volumes. Handles them one at a time, in order, unless the policy is Parallel. */
 export function statefulSetController(context: ControllerContext): Controller {
   const sets = context.objects<StatefulSet>("apps/v1", "StatefulSet");
   const pods = context.objects<Pod>("v1", "Pod");
@@ -96,7 +96,7 @@ class Keeper {
     this.#rollUpdate(own, first, count);
   }
 
-  /** From the highest ordinal down to the partition, the next one when the last is healthy. */
+  /** Updates pods from the highest ordinal down to the partition, waiting for each to become healthy. */
   #rollUpdate(own: ReadonlyMap<number, Pod>, first: number, count: number): void {
     const { updateStrategy } = this.#set.spec;
     if (updateStrategy?.type === "OnDelete") return;
@@ -171,7 +171,7 @@ class Keeper {
     return found?.spec?.template ?? this.#set.spec.template;
   }
 
-  /** A claim outlives its pod, and a pod that comes back finds it again. */
+  /** Creates a pod's claim. It outlives the pod, and a replacement pod reuses it. */
   #createClaim(
     metadata: { readonly name: string; readonly labels?: object; readonly annotations?: object },
     spec: object,
@@ -211,7 +211,7 @@ class Keeper {
   }
 }
 
-/** The ControllerRevision of the template as it is now, made if it is not there. */
+/** Returns the name of the current template's ControllerRevision, creating it if needed. */
 function currentRevision(set: StatefulSet, revisions: Resource<Revision>): string {
   const hash = templateHash(set.spec.template);
   const name = `${set.metadata.name}-${hash}`;

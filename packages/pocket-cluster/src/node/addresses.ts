@@ -10,7 +10,7 @@ export class AddressPool {
     this.#prefix = prefix;
   }
 
-  /** An address for `owner`: `wanted` if it is free (a pod keeps its own over a restart of its site); `undefined` when all are taken. */
+  /** Allocates an address, preferring `wanted` so that a pod keeps its IP across site restarts. Returns undefined if none is free. */
   take(owner: string, wanted?: string): string | undefined {
     if (wanted?.startsWith(`${this.#prefix}.`) === true && (this.#taken.get(wanted) ?? owner) === owner) {
       this.#taken.set(wanted, owner);
@@ -32,7 +32,7 @@ export class AddressPool {
   }
 }
 
-/** Rejects unless `address` can be listened on: Linux has all of 127.0.0.0/8 on its loopback interface, other systems only 127.0.0.1. */
+/** Rejects if `address` can't be bound. Linux has all of 127.0.0.0/8 on its loopback interface, other systems only 127.0.0.1. */
 export async function assertAddressUsable(address: string): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     const server = createServer();

@@ -19,9 +19,9 @@ export interface VolumeFile {
 }
 
 /**
- * Makes `folder` hold exactly these files, all at once, as the kubelet's atomic writer does: the files are in a separate folder, `..data` points at it,
+ * Replaces the contents of `folder` atomically, like the kubelet's atomic writer: the files are in a separate folder, `..data` points to it,
  * and each top-level name is a link through `..data`. Readers see the old set or the new one. The files may be secrets, and other users of this machine
- * see the same file system, so only this user gets access, whatever their mode says.
+ * share the file system, so only this user gets access, regardless of the requested mode.
  */
 export async function writeAtomically(folder: string, files: ReadonlyMap<string, VolumeFile>): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
@@ -50,7 +50,7 @@ export async function writeAtomically(folder: string, files: ReadonlyMap<string,
   if (old !== undefined) await rm(join(folder, old), { recursive: true, force: true });
 }
 
-/** A path inside a volume that stays inside it. */
+/** True if the path doesn't escape its volume. */
 export function isInside(path: string): boolean {
   return path !== "" && !path.startsWith("/") && !normalize(path).split("/").includes("..");
 }

@@ -4,7 +4,7 @@ import type { FileHandle } from "node:fs/promises";
 import { join } from "node:path";
 import { setImmediate as turn } from "node:timers/promises";
 
-/** One file is closed at this size; the newest `SEGMENTS_KEPT` of a run are kept. */
+/** Log files are rotated at this size. The newest `SEGMENTS_KEPT` files of a run are kept. */
 const SEGMENT_BYTES = 4 * 1024 * 1024;
 const SEGMENTS_KEPT = 3;
 /** Above this much buffered output, reading pauses. So a noisy program slows down only itself. */
@@ -40,7 +40,7 @@ export class ContainerLog {
     await mkdir(folder, { recursive: true });
     for (const file of await readdir(folder)) {
       const match = SEGMENT_NAME.exec(file);
-      // The present run's files can only be left from a start that was never recorded.
+      // Existing files for the current run are leftovers from a start that was never recorded.
       if (match && (Number(match[1]) < run - 1 || Number(match[1]) >= run))
         await rm(join(folder, file), { force: true });
     }
@@ -111,7 +111,7 @@ export class ContainerLog {
   }
 
   async #writeOut(): Promise<void> {
-    await turn(); // Lines that arrive in one turn are written as one.
+    await turn(); // Batch the lines of one event loop turn.
     try {
       while (this.#pending.length > 0) {
         const bytes = Buffer.from(this.#pending.join(""));
@@ -190,7 +190,7 @@ export async function* readLog(
       [segment, ...later] = newer;
       offset = 0;
     } else if (!following || live.ended) {
-      // What was written between the last read and the end of the log is read in one more pass.
+      // If output arrived between the last read and the close of the log, read once more.
       if (!following || (await isReadTo(folder, run, segment, offset))) return;
     } else {
       await live.more(options.signal);
@@ -216,7 +216,7 @@ async function segmentsOf(folder: string, run: number): Promise<number[]> {
     .sort((a, b) => a - b);
 }
 
-/** Whole lines only: a line that is still being written is read next time. */
+/** Yields only complete lines. A partial line is left for the next read. */
 async function* linesFrom(path: string, offset: number, signal: AbortSignal): AsyncGenerator<string> {
   const chunks = createReadStream(path, { start: offset });
   let rest: Buffer = Buffer.alloc(0);
@@ -230,7 +230,7 @@ async function* linesFrom(path: string, offset: number, signal: AbortSignal): As
       }
     }
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error; // Rotated away meanwhile.
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error; // Log rotation has deleted the file.
   } finally {
     chunks.destroy();
   }

@@ -20,7 +20,10 @@ import type { PreparedVolume } from "./volumes.ts";
  */
 const ORDINARY_NICENESS = 5;
 
-/** How to run a container now: `undefined` when its image is not in the catalogue. Rejects with `EnvironmentError` or `VolumeError`. */
+/**
+ * Returns the process plan for a container, or undefined if its image isn't in the catalogue. Rejects with
+ * `EnvironmentError` or `VolumeError`.
+ */
 export async function planContainer(
   container: Container,
   facts: PodFacts,
@@ -67,7 +70,7 @@ function withResolver(environment: Record<string, string>, node: NodeServices): 
   return { ...environment, NODE_OPTIONS: NODE_OPTIONS === undefined ? nodeOptions : `${nodeOptions} ${NODE_OPTIONS}` };
 }
 
-/** `POD_IP` and `POD_NAME` also for pods that don't ask for them: pods share one machine, and a program must know which address is its own. */
+/** Always sets `POD_IP` and `POD_NAME`, because pods share one machine and each program must bind to its own address. */
 function baseEnvironment({ pod, podIP }: PodFacts, root: string, node: NodeServices): Record<string, string> {
   const namespace = pod.metadata.namespace ?? "default";
   const links = pod.spec.enableServiceLinks === false ? {} : serviceLinks(node.services.list(namespace));
@@ -92,7 +95,10 @@ function environmentSources(facts: PodFacts, node: NodeServices): Omit<Environme
   };
 }
 
-/** A workingDir in a volume is that volume's folder; any other is made below the container's root, so that it stays below the site. */
+/**
+ * Maps workingDir to a host folder. A path outside the volumes is created under the container's root, to keep it inside
+ * the site's folder.
+ */
 async function workingFolder(
   { workingDir }: Container,
   root: string,

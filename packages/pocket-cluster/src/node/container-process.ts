@@ -15,9 +15,9 @@ export interface ProcessPlan {
   readonly workingFolder: string;
   /** Processes with this working directory belong to the container. */
   readonly ownFolder: string;
-  /** Folders that other containers may work in too: volumes. */
+  /** Volume folders, which other containers may also use as their working directory. */
   readonly sharedFolders: readonly string[];
-  /** Every process of the site works below it. */
+  /** Contains the working directories of all the site's processes. */
   readonly siteFolder: string;
   /** Niceness relative to the site's process, as in nice(1). */
   readonly niceness: number;
@@ -47,11 +47,11 @@ const SIGNAL_NUMBERS: Readonly<Record<string, number>> = {
 /** One run of a container's program. */
 export class ContainerProcess {
   readonly pid: number;
-  /** Resolves when the program and everything that it left behind are gone and its output is written. */
+  /** Resolves when the program and its child processes have exited and its output is written. */
   readonly exited: Promise<ProcessExit>;
   readonly #child: ChildProcess;
 
-  /** Resolves once the program runs; rejects when it cannot (no such program). */
+  /** Resolves when the process has started. Rejects if it can't start, for example if the program is missing. */
   static async start(plan: ProcessPlan, log: ContainerLog): Promise<ContainerProcess> {
     const [program, ...args] = plan.command;
     // Stay in the site's process group, so that killing the site kills this process.
@@ -71,7 +71,7 @@ export class ContainerProcess {
   private constructor(child: ChildProcess, plan: ProcessPlan, log: ContainerLog) {
     this.#child = child;
     this.pid = child.pid ?? 0;
-    child.on("error", () => undefined); // A signal that could not be sent: the process is gone, which `exit` tells.
+    child.on("error", () => undefined); // Sending a signal fails if the process has exited. The `exit` event handles that.
     const outputs = [pump(child.stdout, "stdout", log), pump(child.stderr, "stderr", log)];
     this.exited = new Promise<ProcessExit>((resolve) =>
       child.once("exit", (code, signal) => resolve(exitOf(code, signal))),
@@ -91,13 +91,13 @@ export class ContainerProcess {
   }
 }
 
-/** Ignore errors: the process may have exited, and its priority is optional. */
+/** Lowers the CPU priority of a process. */
 function giveWay(pid: number | undefined, niceness: number): void {
   if (pid === undefined || niceness === 0) return;
   try {
     setPriority(pid, Math.min(constants.priority.PRIORITY_LOW, getPriority() + niceness));
   } catch {
-    // Already reported above.
+    // Best effort: the process may have exited.
   }
 }
 

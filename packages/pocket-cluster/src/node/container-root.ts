@@ -8,7 +8,7 @@ import { VolumeError } from "./volumes.ts";
 import type { PreparedVolume } from "./volumes.ts";
 
 /**
- * Builds the folder that a container finds under `CONTAINER_ROOT`: below it each mount path is a link to its volume. Returns the host path of each
+ * Builds a container's `CONTAINER_ROOT` folder, in which each mount path is a link to its volume. Returns the host path of each
  * mount.
  */
 export async function buildContainerRoot(
@@ -22,13 +22,13 @@ export async function buildContainerRoot(
   const relocations: Relocation[] = [];
   for (const mount of mounts) {
     const volume = volumes.get(mount.name);
-    if (volume === undefined) throw new VolumeError(`no volume is named "${mount.name}"`);
+    if (volume === undefined) throw new VolumeError(`there is no volume named "${mount.name}"`);
     const subPath =
       mount.subPath ?? (mount.subPathExpr === undefined ? undefined : expand(mount.subPathExpr, environment));
     if (subPath !== undefined && subPath !== "" && !isInside(subPath))
       throw new VolumeError(`the subPath "${subPath}" leaves the volume`);
     if (mount.mountPath.split("/").includes(".."))
-      throw new VolumeError(`the mountPath "${mount.mountPath}" must not hold ".."`);
+      throw new VolumeError(`the mountPath "${mount.mountPath}" must not contain ".."`);
 
     const target = join(root, mount.mountPath);
     await mkdir(dirname(target), { recursive: true });
@@ -36,7 +36,7 @@ export async function buildContainerRoot(
     if (found !== undefined) await rm(target, { recursive: !found.isSymbolicLink(), force: true });
     const source = subPath === undefined ? volume.folder : join(volume.folder, subPath);
     if (subPath !== undefined && volume.atomic) {
-      // As with a real subPath mount, later changes of the object do not show.
+      // Like a real subPath mount, the copy doesn't receive updates.
       await cp(source, target, { recursive: true, dereference: true });
     } else {
       if (subPath !== undefined && (await lstat(source).catch(() => undefined)) === undefined)

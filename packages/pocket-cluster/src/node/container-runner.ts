@@ -35,17 +35,17 @@ export interface RestartBackoff {
   readonly maxMs: number;
 }
 
-/** A run this long ends the back-off (twice the longest back-off, as the kubelet). */
+/** The backoff resets after a run of this multiple of the maximum backoff, as in the kubelet. */
 const RECOVERED_AFTER = 2;
 /** Minimum time between SIGTERM and SIGKILL after a preStop hook. */
 const MIN_TERM_MS = 2000;
 
-/** Keeps one container of a pod running as its restart policy says, and knows its status. */
+/** Runs one container according to its restart policy, and tracks its status. */
 export class ContainerRunner {
   readonly spec: Container;
   readonly #host: ContainerHost;
   readonly #policy: PodSpec["restartPolicy"];
-  /** It must run again after a restart of the site. */
+  /** True if the container must run again after a site restart. */
   readonly #runsAnew: boolean;
   readonly #graceMs: number;
   #state: ContainerState;
@@ -191,7 +191,7 @@ export class ContainerRunner {
     };
   }
 
-  /** Waits for the image and for what the manifest refers to. */
+  /** Waits until the image and all referenced objects are available. */
   async #untilPlanned(): Promise<ProcessPlan | undefined> {
     const image = this.spec.image ?? "";
     for (
@@ -254,7 +254,7 @@ export class ContainerRunner {
     await this.#pause(ms);
   }
 
-  /** The postStart hook, then the probes: startup first, the others once it has passed. */
+  /** Runs the postStart hook, then the startup probe, then the other probes. */
   async #afterStart(): Promise<void> {
     const process = this.#process;
     const { lifecycle, startupProbe } = this.spec;
@@ -338,12 +338,12 @@ export class ContainerRunner {
     };
   }
 
-  /** Undefined while the container doesn't run. */
+  /** Returns undefined if the container isn't running. */
   execute(request: CommandRequest): RunningCommand | undefined {
     return this.#process && this.#plan && runCommand(this.#plan, request);
   }
 
-  /** preStop, SIGTERM, and SIGKILL when the grace is over. */
+  /** Runs the preStop hook, sends SIGTERM, then sends SIGKILL after the grace period. */
   async #endProcess(graceMs: number, message: string): Promise<void> {
     const process = this.#process;
     if (process === undefined) return;
@@ -420,7 +420,7 @@ function endedWithSite(status: ContainerStatus, now: number): ContainerState {
   };
 }
 
-/** Unique in the life of a cluster, and readable. */
+/** Returns a readable ID that is unique within the cluster. */
 function containerID(podName: string, container: string, run: number, startedMs: number): string {
   return `pocket://${podName.replaceAll(/[^a-zA-Z0-9-]/g, ".")}.${container}.${run}.${startedMs.toString(36)}`;
 }

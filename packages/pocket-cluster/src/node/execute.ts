@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 
 const OUTPUT_MAX = 10 * 1024;
 
-/** Runs a command to its end or its time limit; exit code 126 and above when it could not run. */
+/** Runs a command until it exits or times out. The exit code is 126 or higher if it couldn't run. */
 export async function execute(
   command: readonly string[],
   options: {

@@ -7,7 +7,7 @@ export interface PodFacts {
   readonly podIP: string;
   readonly hostIP: string;
   readonly nodeName: string;
-  /** Stands in for a limit that a container does not have. */
+  /** Default for containers without limits. */
   readonly nodeCapacity: { readonly cpu: number; readonly memory: number };
 }
 
@@ -46,7 +46,7 @@ export function fieldValue(path: string, { pod, podIP, hostIP, nodeName }: PodFa
   }
 }
 
-/** The value of a `resourceFieldRef`, in whole divisors, rounded up as the kubelet does; `undefined` when it names nothing known. */
+/** Returns the value of a `resourceFieldRef`, divided by its divisor and rounded up as in the kubelet. Undefined for unknown resources. */
 export function resourceFieldValue(
   reference: ResourceFieldRef,
   container: Container,
@@ -64,7 +64,7 @@ export function resourceFieldValue(
   return String(Math.ceil(Number((amount / divisor).toFixed(6))));
 }
 
-/** One `key="value"` a line, sorted, as downward API files have them. */
+/** Formats a map as sorted `key="value"` lines, for downward API files. */
 function mapLines(map: Readonly<Record<string, string>> | undefined): string {
   return Object.entries(map ?? {})
     .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -26,15 +26,15 @@ import type { TokenRequest } from "./volumes.ts";
 export interface NodeOptions {
   readonly store: ObjectStore;
   readonly name: string;
-  /** Absolute, without symbolic links: the processes of the site are found by it. */
+  /** Must be absolute and free of symbolic links, because it is used to identify the site's processes. */
   readonly dataDir: string;
   readonly externalAddress: string;
   readonly podPrefix: string;
   readonly images: Readonly<Record<string, ImageCommand>>;
   readonly apiServer: { readonly address: string; readonly port: number };
-  /** Absolute path of the bundled `resolver-hook.ts`; absent: programs do not find cluster names. */
+  /** Absolute path of the bundled `resolver-hook.ts`. Without it, programs can't resolve cluster names. */
   readonly resolverHook?: string;
-  /** Throws where there is no such service account (yet). */
+  /** Throws if the service account doesn't exist. */
   readonly serviceAccountToken: (request: TokenRequest) => { readonly token: string; readonly expiresAt: number };
   readonly restartBackoff?: RestartBackoff;
   readonly now: () => number;
@@ -139,7 +139,7 @@ export async function startNode(options: NodeOptions): Promise<PocketNode> {
     new Set(ours.map(podFolderName)),
     new Set(volumes.list().map(({ metadata }) => metadata.name)),
   );
-  // Addresses first: a pod that starts now must not take one that another had.
+  // Reserve the addresses of existing pods first, so that a new pod can't take one.
   for (const pod of ours) if (pod.status?.podIP !== undefined) node.addresses.take(pod.metadata.uid, pod.status.podIP);
 
   const wake = (kind: "ConfigMap" | "Secret" | "PersistentVolumeClaim") => (_: string, object: KubeObject) => {
@@ -236,7 +236,7 @@ function claimFolder(
   return { folder: join(volumes, volumeName) };
 }
 
-/** Folders of pods and volumes that were deleted while the site was going down. */
+/** Removes the folders of pods and volumes that were deleted while the site was shutting down. */
 async function removeOrphans(
   folders: NodeServices["folders"],
   pods: ReadonlySet<string>,

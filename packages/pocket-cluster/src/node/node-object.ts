@@ -12,7 +12,7 @@ export function nodeCapacity(): { readonly cpu: number; readonly memory: number 
   return { cpu: availableParallelism(), memory: totalmem() };
 }
 
-/** Registers the node and keeps its Lease; the returned function stops that. */
+/** Registers the node and renews its Lease. Returns a function that stops the renewals. */
 export function registerNode(
   node: { readonly name: string; readonly address: string; readonly now: () => number },
   nodes: Resource<KubeObject>,

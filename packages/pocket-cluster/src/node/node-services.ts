@@ -8,7 +8,7 @@ import type { VolumeSources } from "./volumes.ts";
 /** Services that the node provides to its pods. */
 export interface NodeServices {
   readonly nodeName: string;
-  /** The node's own address: pods with hostNetwork have it too. */
+  /** The node's address, shared by pods with hostNetwork. */
   readonly hostIP: string;
   readonly capacity: { readonly cpu: number; readonly memory: number };
   readonly folders: SiteFolders;
@@ -48,7 +48,6 @@ export function siteFolders(dataDir: string): SiteFolders {
   return { site: dataDir, pods: below("pods"), logs: below("logs"), volumes: below("volumes"), hosts: below("hosts") };
 }
 
-/** The name of a pod's folder. */
 export function podFolderName(pod: Pod): string {
   return `${pod.metadata.namespace ?? "default"}_${pod.metadata.name}_${pod.metadata.uid}`;
 }

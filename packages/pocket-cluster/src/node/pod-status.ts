@@ -7,17 +7,17 @@ export interface PodObservation {
   readonly hostIP: string;
   readonly podIP: string | undefined;
   readonly startTime: string;
-  /** Has its address and volumes. */
+  /** Whether the pod's address and volumes are set up. */
   readonly prepared: boolean;
   readonly initContainers: readonly ContainerStatus[];
   readonly containers: readonly ContainerStatus[];
-  /** The node ended the pod itself. */
+  /** Set if the node itself terminated the pod. */
   readonly failure?: { readonly reason: string; readonly message: string };
 }
 
 type Phase = NonNullable<PodStatus["phase"]>;
 
-/** The status that a kubelet would report. Conditions of other writers (readiness gates) stay. */
+/** Computes the pod's status like a kubelet. Preserves conditions set by others (readiness gates). */
 export function podStatus(observation: PodObservation): PodStatus {
   const { pod, hostIP, podIP, startTime, failure } = observation;
   const phase = failure === undefined ? phaseOf(observation) : "Failed";
@@ -155,7 +155,10 @@ function gates(pod: Pod, containersReady: Verdict): Verdict {
     : { status: "False", reason: "ReadinessGatesNotReady", message: messages.join(", ") };
 }
 
-/** Guaranteed: limits for cpu and memory everywhere, equal to the requests; BestEffort: nothing stated anywhere. */
+/**
+ * Returns the QoS class: Guaranteed if all CPU and memory limits are set and equal the requests, BestEffort without any
+ * requests or limits.
+ */
 function qosClass(pod: Pod): string {
   const containers = [...(pod.spec.initContainers ?? []), ...pod.spec.containers];
   const stated = containers.some(

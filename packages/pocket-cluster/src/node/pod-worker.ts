@@ -18,7 +18,7 @@ const MOUNT_RETRY_MAX_MS = 120_000;
 
 /** Runs one pod's lifecycle (address, volumes, init containers, containers, termination), and updates its status. */
 export class PodWorker {
-  /** Resolves when nothing of the pod is left on the node. */
+  /** Resolves when the pod is fully cleaned up. */
   readonly done: Promise<void>;
   readonly #node: NodeServices;
   readonly #folder: string;
@@ -70,7 +70,7 @@ export class PodWorker {
     return this.#pod;
   }
 
-  /** The newest state of the pod's object. */
+  /** Called when the pod's object changes. */
   update(pod: Pod): void {
     const before = this.#pod;
     this.#pod = pod;
@@ -84,7 +84,7 @@ export class PodWorker {
     if (pod.spec.readinessGates !== undefined) this.#changed();
   }
 
-  /** Its object is gone: it was deleted by force. */
+  /** Called when the pod's object was force-deleted. */
   removed(): void {
     this.#silent = true;
     this.#deletion.abort();
@@ -100,10 +100,10 @@ export class PodWorker {
     await this.done;
   }
 
-  /** A ConfigMap, Secret or claim of its namespace, or its own labels, changed. */
+  /** Called when the pod's labels change, or a ConfigMap, Secret or claim in its namespace. */
   sourcesChanged(): void {
     for (const waiter of this.#waiters.splice(0)) waiter();
-    if (this.#prepared) void this.#syncVolumes().catch(() => undefined); // What was there before stays in place.
+    if (this.#prepared) void this.#syncVolumes().catch(() => undefined); // On failure, keep the previous content.
   }
 
   uses(kind: "ConfigMap" | "Secret" | "PersistentVolumeClaim", name: string): boolean {
@@ -125,7 +125,7 @@ export class PodWorker {
   }
 
   async #live(): Promise<void> {
-    await Promise.resolve(); // Not before the constructor is through.
+    await Promise.resolve(); // Yield, so that the constructor finishes first.
     try {
       await this.#runToEnd();
     } catch (error) {
@@ -162,7 +162,7 @@ export class PodWorker {
         await run;
         if (runner.status.state.terminated?.exitCode !== 0) {
           await this.#stopSidecars(sidecars);
-          return; // Only a policy of Never lets an init container end so: the pod has failed.
+          return; // The init container failed with restart policy Never, so the pod has failed.
         }
       }
     }
@@ -170,7 +170,7 @@ export class PodWorker {
     await this.#stopSidecars(sidecars);
   }
 
-  /** Sidecars end after the containers that they serve, the last one first. */
+  /** Stops sidecars in reverse order, after the main containers. */
   async #stopSidecars(runs: readonly Promise<void>[]): Promise<void> {
     for (const runner of [...this.#init].reverse())
       runner.stop(Math.min(this.#graceMs, (this.#pod.spec.terminationGracePeriodSeconds ?? 30) * 1000));
@@ -192,7 +192,7 @@ export class PodWorker {
     }
   }
 
-  /** One at a time: two writers of one folder would undo each other. */
+  /** Calls are serialized, because concurrent writes to a folder would conflict. */
   async #syncVolumes(): Promise<void> {
     const next = this.#volumeSync.then(async () => {
       if (this.#ending.signal.aborted) return;

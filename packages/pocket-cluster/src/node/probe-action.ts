@@ -12,11 +12,11 @@ export interface ActionOutcome {
   readonly output: string;
 }
 
-/** The container that an action is aimed at. */
+/** The container that a probe or hook runs against. */
 export interface ActionTarget {
   readonly container: Container;
   readonly address: string;
-  /** Runs a command as the container's own program would run. */
+  /** Runs a command in the container's environment. */
   readonly execute: (
     command: readonly string[],
     timeoutMs: number,
@@ -93,7 +93,7 @@ async function httpGet(
 
 const SERVING = 1;
 
-/** Asks the standard health service, without a gRPC library: one small message each way. https://grpc.io/docs/guides/health-checking/ */
+/** Calls the standard health service directly, without a gRPC library. https://grpc.io/docs/guides/health-checking/ */
 async function grpcHealth(
   { port, service = "" }: { readonly port: number; readonly service?: string | null },
   address: string,
@@ -121,7 +121,7 @@ async function grpcHealth(
     const chunks: Buffer[] = [];
     stream.once("error", refused).on("data", (chunk: Buffer) => chunks.push(chunk));
     stream.once("end", () => {
-      // A flag, four bytes of length, and the message: its only field is the status, number 1.
+      // A gRPC frame has a 1-byte flag, a 4-byte length and the message. Field 1 is the status.
       const [, , , , , field, status] = Buffer.concat(chunks);
       const isServing = field === 0x08 && status === SERVING;
       settle(isServing ? { ok: true, output: "" } : failed('service unhealthy (responded with "NOT_SERVING")'));
@@ -130,7 +130,7 @@ async function grpcHealth(
   });
 }
 
-/** The message's only field is the name of the service, number 1; none asks for the whole server. */
+/** Encodes a health check request. Field 1 is the service name. Without it, the check covers the whole server. */
 function healthRequest(service: string): Buffer {
   const name = Buffer.from(service);
   const message = name.length === 0 ? name : Buffer.concat([Buffer.from([0x0a, name.length]), name]);

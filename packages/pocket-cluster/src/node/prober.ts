@@ -3,7 +3,7 @@ import type { ActionOutcome } from "./probe-action.ts";
 
 export interface ProbeWatch {
   readonly perform: (timeoutMs: number) => Promise<ActionOutcome>;
-  /** Each failure that counts. */
+  /** Called for each failure that counts towards the threshold. */
   readonly onFailure: (output: string) => void;
   /** Called when consecutive results reach the threshold: for the first verdict, and for each change. `true` is healthy. */
   readonly onVerdict: (healthy: boolean) => void;
@@ -31,7 +31,7 @@ export function startProbing(probe: Probe, watch: ProbeWatch): () => void {
     const eager = eagerMs < periodMs && !ok;
     if (ok) eagerMs = Infinity;
     if (!eager) count(ok, output);
-    // A verdict may have ended the container, and this watch with it.
+    // The verdict callback may have stopped the container and this prober.
     if (isStopped()) return;
     timer = setTimeout(() => void look(), eager ? eagerMs : periodMs);
     if (eager) eagerMs *= 2;

@@ -41,7 +41,8 @@ export async function killProcesses(
       grown = chosen.size > before;
     }
     if (chosen.size === 0) return;
-    if (performance.now() > deadline) throw new Error(`processes ${[...chosen].join(", ")} do not end after SIGKILL`);
+    if (performance.now() > deadline)
+      throw new Error(`processes ${[...chosen].join(", ")} are still running after SIGKILL`);
     for (const pid of chosen) sendSignal(pid, "SIGKILL");
     await sleep(waitMs);
   }
@@ -59,7 +60,7 @@ export function sendSignal(pid: number, signal: NodeJS.Signals): void {
   }
 }
 
-/** A process and everything that descends from it. */
+/** Returns a process and all its descendants. */
 export async function processTree(pid: number): Promise<readonly number[]> {
   const result = [pid];
   for (const member of result) {
@@ -90,7 +91,7 @@ export async function usageOf(pid: number): Promise<ProcessUsage> {
       cpuSeconds += cpuTicks / TICKS_PER_SECOND;
       memoryBytes += (member === pid ? resident : resident - shared) * PAGE_BYTES;
     } catch {
-      // It ended meanwhile.
+      // The process has exited.
     }
   }
   return { cpuSeconds, memoryBytes };

@@ -5,11 +5,11 @@ export interface Relocation {
 }
 
 /**
- * Pods share the machine's file system, so a path below a mount is rewritten where a manifest names it: at the start of a word,
- * or after a character that starts a new path (`--config=/etc/app`, `a:/b`, `x,/y`). A path inside a URL stays as it is.
+ * Returns a function that rewrites mount paths to host paths, because pods share the host's file system. It matches at
+ * the start of a word or after a separator (`--config=/etc/app`, `a:/b`, `x,/y`), but not inside URLs.
  */
 export function relocator(relocations: readonly Relocation[]): (text: string) => string {
-  // The longest first: /data/sub is another volume than /data.
+  // Match the longest path first, because /data/sub and /data may be different volumes.
   const byLength = [...relocations].sort((a, b) => b.mountPath.length - a.mountPath.length);
   const paths = new Map(byLength.map(({ mountPath, path }) => [trimSlash(mountPath), path]));
   if (paths.size === 0) return (text) => text;

@@ -1,6 +1,6 @@
 /**
- * Preloaded into every Node program of a pod: makes `dns.lookup` find the cluster's names in the hosts file that the node keeps
- * (`POCKET_CLUSTER_HOSTS`), as a pod's resolver would ask the cluster's DNS. Kept tiny: each program pays for it at its start.
+ * Preloaded into every Node.js program in a pod. Patches `dns.lookup` to resolve cluster names from the node's hosts
+ * file (`POCKET_CLUSTER_HOSTS`). Keep it small, because it adds to each program's startup time.
  */
 import dns from "node:dns";
 import { readFileSync, statSync } from "node:fs";
@@ -26,7 +26,7 @@ function addressesOf(name: string): readonly string[] | undefined {
 
 function reread(): void {
   const found = statSync(file, { throwIfNoEntry: false });
-  // The clock of file times is coarse; each new file is another inode.
+  // Compare the inode too, because mtime is coarse and each update creates a new file.
   const current = found === undefined ? "" : `${found.mtimeMs} ${found.ino}`;
   if (current === version) return;
   version = current;
@@ -44,7 +44,7 @@ interface LookupOptions {
 }
 type Callback = (error: NodeJS.ErrnoException | null, address?: unknown, family?: number) => void;
 
-/** `undefined`: not a name of the cluster. An empty list: a name of the cluster that has no address. */
+/** Returns undefined for names outside the cluster, and an empty list for cluster names without an address. */
 function find(hostname: string): readonly string[] | undefined {
   const name = (hostname.endsWith(".") ? hostname.slice(0, -1) : hostname).toLowerCase();
   return addressesOf(name) ?? (CLUSTER_NAME.test(name) ? [] : undefined);
@@ -101,7 +101,7 @@ async function lookupPromise(hostname: string, options?: LookupOptions | number)
 }
 
 if (file !== "") {
-  // The function's promisified form is dns.promises.lookup's shape, as Node's own has it.
+  // As in Node.js, `util.promisify(dns.lookup)` must behave like `dns.promises.lookup`.
   Object.assign(dns, {
     lookup: Object.assign(lookup, { [Symbol.for("nodejs.util.promisify.custom")]: lookupPromise }),
   });

@@ -7,7 +7,7 @@ import type { ProcessPlan } from "./container-process.ts";
 export interface CommandRequest {
   /** The program and its arguments, with paths as the container sees them. */
   readonly command: readonly string[];
-  /** With a terminal, as for a shell. */
+  /** Whether to allocate a terminal. */
   readonly tty: boolean;
 }
 
@@ -20,12 +20,12 @@ export interface RunningCommand {
   readonly kill: () => void;
 }
 
-/** Runs a command beside a container's own program, with its environment, folder and volumes. */
+/** Runs a command with a container's environment, working directory and volumes. */
 export function runCommand(plan: ProcessPlan, { command, tty }: CommandRequest): RunningCommand {
   const root = plan.environment["CONTAINER_ROOT"] ?? "/";
   const isTar = command[0] === "tar";
   const words = command.map(isTar ? (word) => belowRoot(word, root) : plan.relocate);
-  // The shell reports a program that doesn't exist. Node.js can't open a terminal; `script` can, and is in every distribution.
+  // The shell reports a missing program. Node.js can't allocate a terminal, so use `script`, which every distribution has.
   const program = tty
     ? ["script", "--quiet", "--return", "--flush", "--command", words.map(quote).join(" "), "/dev/null"]
     : ["/bin/sh", "-c", 'exec "$@"', "sh", ...words];

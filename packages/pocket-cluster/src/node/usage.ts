@@ -1,6 +1,6 @@
 import { usageOf } from "./processes.ts";
 
-/** Figures are averages of at least this long, as metrics-server's. */
+/** Averaging window, as in metrics-server. */
 const WINDOW_MS = 15_000;
 /** Stop measuring after this time without a request. */
 const INTEREST_MS = 60_000;
@@ -48,7 +48,7 @@ export class UsageMeter {
   /** Returns the latest samples. The first call starts the measurement, so it may return none. */
   current(): UsageSample {
     this.#askedAt = this.#now();
-    // A first window of a second, so that the first figures are there soon.
+    // Use a one-second window at first, so that metrics are available quickly.
     if (this.#timer === undefined) void this.measure().then(() => this.#schedule(1000));
     return this.#sample;
   }
@@ -57,7 +57,7 @@ export class UsageMeter {
     clearTimeout(this.#timer);
   }
 
-  /** Reads every container once; figures come with the second reading. */
+  /** Samples every container once. Computing usage requires two samples. */
   async measure(): Promise<void> {
     const now = this.#now();
     const readings = new Map<number, Reading>();

@@ -29,7 +29,7 @@ export class VolumeError extends Error {}
 export interface PreparedVolume {
   readonly name: string;
   readonly folder: string;
-  /** Its content follows the cluster's objects: a mount of one file of it is a copy. */
+  /** Whether the content is updated from cluster objects. A single-file mount of such a volume is a copy. */
   readonly atomic: boolean;
   /** Outlives the pod. */
   readonly persistent: boolean;
@@ -129,7 +129,7 @@ function collectFiles(
   return { files, renewAt };
 }
 
-/** The service account of a namespace that was just made may come a moment after its first pod. */
+/** May fail briefly in a new namespace, if the first pod is created before the service account. */
 function issueToken(
   sources: VolumeSources,
   request: TokenRequest,

@@ -12,13 +12,16 @@ export interface EventRecorder {
   record(about: KubeObject, type: "Normal" | "Warning", reason: string, message: string, fieldPath?: string): void;
 }
 
-/** As client-go: a burst of 25 about one object, then one in five minutes, so that a crash loop cannot fill the store. */
+/**
+ * Rate limit per object, as in client-go: a burst of 25 events, then one every five minutes. It keeps a crash loop from
+ * filling the store.
+ */
 const BURST = 25;
 const REFILL_MS = 300_000;
 /** Size of the cache that counts repeated events. The oldest entry is evicted first. */
 const REMEMBERED_MAX = 4096;
 
-/** Records Events the way controllers and kubelets do: a repetition raises `count` of the Event that is there. */
+/** Records Events like Kubernetes components do: a repeated event increments `count` on the existing one. */
 export function createEventRecorder(
   store: ObjectStore,
   environment: { readonly now: () => number },
@@ -60,7 +63,7 @@ export function createEventRecorder(
       events.update({ ...repeated, count: (repeated.count ?? 1) + 1, lastTimestamp: timestamp(now) });
       return;
     }
-    // The name holds the time in hexadecimal nanoseconds, as client-go's; the serial keeps two of one millisecond apart.
+    // As in client-go, the name ends with the time in hexadecimal nanoseconds. The serial makes it unique within a millisecond.
     const name = `${about.metadata.name}.${(BigInt(now) * 1_000_000n + BigInt(serial++ % 1_000_000)).toString(16)}`;
     const { host } = source;
     events.create(namespace, {

@@ -12,7 +12,7 @@ export interface LabelRequirement {
 
 type Labels = Readonly<Record<string, string>> | undefined;
 
-/** An empty selector selects everything, an absent one nothing, as metav1 says. */
+/** As in metav1, an empty selector matches everything and an absent one matches nothing. */
 export function selects(selector: LabelSelector | undefined, labels: Labels): boolean {
   if (selector === undefined) return false;
   return (

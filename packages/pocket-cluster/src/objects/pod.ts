@@ -198,7 +198,7 @@ export interface ContainerStatus {
   readonly started: boolean;
 }
 
-/** At most one of the three. */
+/** At most one field is set. */
 export interface ContainerState {
   readonly waiting?: { readonly reason: string; readonly message?: string };
   readonly running?: { readonly startedAt: string };

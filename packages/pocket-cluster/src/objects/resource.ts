@@ -16,15 +16,15 @@ export interface Resource<T extends KubeObject> {
   readonly type: ResourceType;
   get(namespace: string | undefined, name: string): T | undefined;
   list(namespace?: string): readonly T[];
-  /** Those that `selector` selects. */
+  /** Returns the objects that match `selector`. */
   select(namespace: string, selector: LabelSelector | undefined): readonly T[];
   create(namespace: string | undefined, body: NewObject): T;
-  /** Replaces; `undefined` when it is gone or another object has taken its name. */
+  /** Replaces the object. Returns undefined if it was deleted or recreated. */
   update(object: T): T | undefined;
-  /** Writes only when something differs. */
+  /** Skips the write if the status is unchanged. */
   updateStatus(object: T, status: object): T | undefined;
   delete(object: T, options?: DeleteOptions): void;
-  /** First the current objects, then every change. */
+  /** Calls the listener for each existing object, then for every change. */
   watch(listener: (type: "ADDED" | "MODIFIED" | "DELETED", object: T) => void): () => void;
 }
 
@@ -40,7 +40,7 @@ export function resource<T extends KubeObject>(
   fieldManager: string,
 ): Resource<T> {
   const type = store.findKind(apiVersion, kind);
-  if (type === undefined) throw new Error(`the store serves no ${apiVersion} ${kind}`);
+  if (type === undefined) throw new Error(`the store doesn't serve ${apiVersion} ${kind}`);
   const keyOf = (namespace: string | undefined, name: string): ObjectKey => ({
     type,
     name,
@@ -52,7 +52,7 @@ export function resource<T extends KubeObject>(
     unlessMissing(() => store.get(keyOf(namespace, name)) as T);
   const list = (namespace?: string): readonly T[] =>
     store.list(type, namespace === undefined ? {} : { namespace }).items as readonly T[];
-  /** The object as it is now, if it is still the one that was read. */
+  /** Returns the latest version of the object, unless it was deleted or recreated. */
   const current = (object: T): T | undefined => {
     const found = get(object.metadata.namespace, object.metadata.name);
     return found?.metadata.uid === object.metadata.uid ? found : undefined;

@@ -5,7 +5,7 @@ import type { LabelSelector } from "./labels.ts";
 /** An integer, or a percentage such as "25%". */
 export type IntOrPercent = number | string;
 
-/** A condition of a workload, as apps/v1, batch/v1 and autoscaling/v2 share it. */
+/** A workload condition, common to apps/v1, batch/v1 and autoscaling/v2. */
 export interface Condition {
   readonly type: string;
   readonly status: "True" | "False" | "Unknown";
@@ -201,7 +201,7 @@ export interface PodDisruptionBudget extends KubeObject {
   };
 }
 
-/** `value` of `total`, percentages rounded up or down as Kubernetes does for surge (up) and unavailability (down). */
+/** Resolves a count or a percentage of `total`. Kubernetes rounds up for surge, and down for unavailability. */
 export function scaled(value: IntOrPercent, total: number, round: "up" | "down"): number {
   if (typeof value === "number") return value;
   const share = (Number.parseInt(value, 10) * total) / 100;

@@ -87,7 +87,6 @@ describe("openPersistence", () => {
     store.put(entry(2, "b", "two"));
     store.put(entry(3, "a", "three"));
     store.put(entry(4, "b"));
-    await first.flushed();
     await first.close();
     const again = openPersistence({ directory });
     expect(again.saved).toEqual({ resourceVersion: 4, entries: [entry(3, "a", "three")] });
@@ -143,7 +142,7 @@ describe("openPersistence", () => {
     persistence.attach(store);
     for (let n = 1; n <= 2_000; n += 1) {
       store.put(entry(n, `k${n % 10}`, "x".repeat(50)));
-      if (n % 100 === 0) await persistence.flushed();
+      if (n % 100 === 0) await new Promise(setImmediate);
     }
     await persistence.close();
     const files = readdirSync(directory).sort();
@@ -189,7 +188,7 @@ describe("openPersistence", () => {
          const e = { resourceVersion: version, key: "k" + (version % 50), object: { metadata: {}, n: version, pad: "x".repeat(200) } };
          entries.set(e.key, e);
          listener(e);
-         if (version % 5 === 0) await persistence.flushed();
+         if (version % 5 === 0) await new Promise((resolve) => setTimeout(resolve));
          if (version % 5 === 0) process.stdout.write(version + "\\n");
        }`,
     );

@@ -1,22 +1,11 @@
-import {
-  closeSync,
-  fdatasync,
-  fsyncSync,
-  ftruncateSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeSync,
-} from "node:fs";
+import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, truncateSync, writeSync } from "node:fs";
 import { open, rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { JournalEntry } from "../store/contract.ts";
 import { decodeRecords, encodeRecord } from "./records.ts";
 
 export interface PersistenceOptions {
-  /** `<dataDir>/store`; made when absent. */
+  /** `<dataDir>/store`. Created if missing. */
   readonly directory: string;
   /** A new snapshot is written once the journal is longer than this and twice the last snapshot. Default 4 MiB. */
   readonly journalBytesMax?: number;
@@ -34,19 +23,17 @@ export interface JournaledStore {
 }
 
 /**
- * Makes an object store durable. What is promised:
- * - A change is in the kernel before anyone can see it (watchers, readers, answers): SIGKILL of the process at any moment loses
- *   nothing that was visible.
- * - `flushed()` resolves once every change made so far is on the disk (fdatasync, shared by all who wait: group commit). Answering
- *   a write only after it keeps acknowledged writes over a loss of power, too.
+ * Keeps an object store across restarts of its process. A change reaches the kernel before any watcher, reader or client can see it, so a
+ * SIGKILL never loses a visible change.
+ *
+ * Nothing is synced to disk: a lab doesn't outlast its machine, and a sync would make the votes of all sites wait for the databases on the same disk.
  */
 export interface Persistence {
   /** The state to restore the store from; `undefined` the first time. */
   readonly saved: SavedState | undefined;
   /** Call once, after the restore. Disk errors propagate from the store's writes, because it must not continue without persistence. */
   attach(store: JournaledStore): void;
-  flushed(): Promise<void>;
-  /** Waits for pending writes and closes the files. The store must not change afterwards. */
+  /** Waits for a snapshot in progress and closes the files. The store must not change afterwards. */
   close(): Promise<void>;
 }
 
@@ -54,15 +41,15 @@ export class StoreCorruptError extends Error {
   readonly code = "store-corrupt";
   constructor(file: string, offset: number) {
     super(
-      `${file} is damaged at byte ${offset}: records follow that were acknowledged, so nothing is thrown away. Restore the file, or remove the folder to start empty.`,
+      `${file} is damaged at byte ${offset}: it was not truncated, because acknowledged records follow. Restore the file, or remove the folder to start empty.`,
     );
     this.name = "StoreCorruptError";
   }
 }
 
 /**
- * Files: `snapshot-<n>` is the whole state when `journal-<n>` began. To open: take the newest snapshot and all journals from
- * there on. A snapshot is written aside and renamed, and older files go only after that, so every crash leaves a full set.
+ * `snapshot-<n>` contains the state at the start of `journal-<n>`. Opening loads the newest snapshot and replays the journals from
+ * there. A snapshot is written to a temporary file and renamed before older files are deleted, so a crash is always recoverable.
  */
 export function openPersistence({ directory, journalBytesMax = 4 << 20 }: PersistenceOptions): Persistence {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
@@ -74,41 +61,33 @@ export function openPersistence({ directory, journalBytesMax = 4 << 20 }: Persis
   let store: JournaledStore | undefined;
   let snapshotting: Promise<void> = Promise.resolve();
   let isSnapshotting = false;
-  const commits = groupCommit(() => journal);
 
   const append = (entry: JournalEntry): void => {
     const record = Buffer.from(encodeRecord(JSON.stringify(entry)));
     // Complete short writes, so that only the last record can ever be incomplete.
     for (let written = 0; written < record.length;) written += writeSync(journal, record, written);
     journalBytes += record.length;
-    commits.note();
     if (journalBytes > rotateAtBytes && !isSnapshotting) queueMicrotask(rotate);
   };
 
-  /** Begins the next journal at once, then writes the snapshot that makes the older ones unnecessary. */
+  /** Starts a new journal, then writes a snapshot that replaces the older files. */
   const rotate = (): void => {
     if (store === undefined || isSnapshotting || journalBytes <= rotateAtBytes) return;
     isSnapshotting = true;
     const old = journal;
-    fsyncSync(old);
     generation += 1;
     journal = openJournal(directory, generation);
+    closeSync(old);
     journalBytes = 0;
-    const state = store.snapshot();
     const target = generation;
-    snapshotting = commits
-      .current()
-      .then(() => {
-        closeSync(old);
-        return writeSnapshot(directory, target, state);
-      })
+    snapshotting = writeSnapshot(directory, target, store.snapshot())
       .then(
         (bytes) => {
           rotateAtBytes = Math.max(journalBytesMax, 2 * bytes);
           removeBefore(directory, target);
         },
         (error: unknown) => {
-          // The journals still hold everything; the next snapshot is tried when they have grown as much again.
+          // No data is lost, because the journals are kept. Retry the snapshot at twice the size threshold.
           rotateAtBytes *= 2;
           process.emitWarning(`snapshot of ${directory} failed: ${String(error)}`);
         },
@@ -124,56 +103,10 @@ export function openPersistence({ directory, journalBytesMax = 4 << 20 }: Persis
       store = attached;
       attached.onJournal(append);
     },
-    flushed: () => commits.flushed(),
     close: async () => {
-      await commits.flushed();
       await snapshotting;
-      await commits.current();
       closeSync(journal);
     },
-  };
-}
-
-interface GroupCommit {
-  /** Something was written. */
-  note(): void;
-  flushed(): Promise<void>;
-  /** Resolves when the sync that runs now, if any, has ended: the file it was for may then be closed. */
-  current(): Promise<void>;
-}
-
-/** Runs one fdatasync at a time: requests that arrive meanwhile share the next one. Returns immediately if nothing was written. */
-function groupCommit(descriptor: () => number): GroupCommit {
-  let isDirty = false;
-  let running: Promise<void> | undefined;
-  let next: Promise<void> | undefined;
-
-  const sync = (): Promise<void> => {
-    isDirty = false;
-    running = new Promise<void>((resolve, reject) => {
-      fdatasync(descriptor(), (error) => {
-        running = undefined;
-        if (error === null) resolve();
-        else reject(error);
-      });
-    });
-    return running;
-  };
-
-  return {
-    note: () => {
-      isDirty = true;
-    },
-    flushed: () => {
-      if (!isDirty) return next ?? running ?? Promise.resolve();
-      if (running === undefined) return sync();
-      next ??= running.then(() => {
-        next = undefined;
-        return sync();
-      });
-      return next;
-    },
-    current: () => running ?? Promise.resolve(),
   };
 }
 
@@ -226,26 +159,16 @@ function load(directory: string): Loaded {
   };
 }
 
-/** Only the last journal may be torn, by the crash that ended it; the torn end is cut off so that appending goes on cleanly. */
+/** Only the last journal may end with a torn write from a crash. That part is truncated, so that appending can resume. */
 function readRecords(file: string, isLast: boolean): { readonly records: readonly unknown[]; readonly bytes: number } {
   const { records, goodBytes, end } = decodeRecords(readFileSync(file));
   if (end === "corrupt" || (end === "torn" && !isLast)) throw new StoreCorruptError(file, goodBytes);
-  if (end === "torn") {
-    const descriptor = openSync(file, "r+");
-    ftruncateSync(descriptor, goodBytes);
-    fsyncSync(descriptor);
-    closeSync(descriptor);
-  }
+  if (end === "torn") truncateSync(file, goodBytes);
   return { records, bytes: goodBytes };
 }
 
-/** Sync the folder too, or a power loss could remove the new file. */
 function openJournal(directory: string, number: number): number {
-  const journal = openSync(journalPath(directory, number), "a", 0o600);
-  const folder = openSync(directory, "r");
-  fsyncSync(folder);
-  closeSync(folder);
-  return journal;
+  return openSync(journalPath(directory, number), "a", 0o600);
 }
 
 async function writeSnapshot(directory: string, number: number, state: SavedState): Promise<number> {
@@ -260,17 +183,14 @@ async function writeSnapshot(directory: string, number: number, state: SavedStat
       bytes += chunk.length;
     };
     await write([encodeRecord(JSON.stringify({ resourceVersion: state.resourceVersion }))]);
-    // In slices, so that a large store does not hold up the requests of a running server.
+    // Write in batches, so that a large store doesn't block requests.
     for (let from = 0; from < state.entries.length; from += 500) {
       await write(state.entries.slice(from, from + 500).map((entry) => encodeRecord(JSON.stringify(entry))));
     }
-    await file.sync();
   } finally {
     await file.close();
   }
   await rename(aside, path);
-  const folder = await open(directory, "r");
-  await folder.sync().finally(() => folder.close());
   return bytes;
 }
 

@@ -8,7 +8,7 @@ export interface Change {
   readonly last: KubeObject;
 }
 
-/** How many changes a watch or a paged list may lie behind before it must start again (410). */
+/** Maximum history length. A watch or paginated list that falls further behind gets 410 and must restart. */
 const HISTORY_MAX = 2000;
 
 /** The objects of one resource, with a history of recent changes for resuming watches and for consistent pagination. */
@@ -24,7 +24,7 @@ export class Collection {
     this.#forgottenThrough = resourceVersion;
   }
 
-  /** The newest version whose later changes are no longer all known. */
+  /** Changes up to this version are no longer in the history. */
   get forgottenThrough(): number {
     return this.#forgottenThrough;
   }
@@ -50,7 +50,7 @@ export class Collection {
     objects.set(name, object);
   }
 
-  /** Oldest known version: watches from earlier ones must start again. */
+  /** Sets the oldest available version. Watches from earlier versions must restart. */
   forget(resourceVersion: number): void {
     this.#history = [];
     this.#forgottenThrough = resourceVersion;
@@ -78,7 +78,7 @@ export class Collection {
     return this.#history.slice(low);
   }
 
-  /** Objects in order of namespace and name, now; of one namespace when given. */
+  /** Yields the current objects, sorted by namespace and name, optionally for one namespace. */
   *objects(namespace?: string): Iterable<KubeObject> {
     for (const each of namespace === undefined ? [...this.#namespaces.keys()].sort() : [namespace]) {
       const objects = this.#namespaces.get(each);
@@ -114,7 +114,7 @@ export class Collection {
   }
 }
 
-/** Orders objects as their keys in a server's database do. */
+/** Returns a sort key that matches the order of keys in etcd. */
 export function orderKey(object: KubeObject): string {
   return `${object.metadata.namespace ?? ""}/${object.metadata.name}`;
 }

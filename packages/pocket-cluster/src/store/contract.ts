@@ -53,7 +53,7 @@ export interface ResourceType {
   readonly verbs: readonly string[];
 }
 
-/** `resource` in `group`, one object when `name` is given. */
+/** Identifies an object. */
 export interface ObjectKey {
   readonly type: ResourceType;
   readonly namespace?: string;
@@ -123,7 +123,7 @@ export interface WatchOptions {
   readonly namespace?: string;
   readonly labelSelector?: string;
   readonly fieldSelector?: string;
-  /** From the state after this version; absent: first the current objects as ADDED. */
+  /** Watch for changes after this version. If omitted, the watch starts with an ADDED event for each existing object. */
   readonly resourceVersion?: string;
   readonly allowWatchBookmarks?: boolean;
 }
@@ -138,15 +138,15 @@ export interface DeleteOptions {
 export interface Environment {
   /** Wall time in ms since the epoch. */
   readonly now: () => number;
-  /** Uniform in [0, 1): uids and generated names come from it. */
+  /** Uniform in [0, 1). Used for UIDs and generated names. */
   readonly random: () => number;
   /** First three bytes of the cluster IPs that Services get, for example "127.21.2"; absent: "10.96.0". */
   readonly servicePrefix?: string;
 }
 
 /**
- * A change in the order of the journal, to make the store durable: `object` is absent after a delete. Appending every one before
- * answering, and replaying them into `Store.restore`, gives back the same store.
+ * One change in the journal. `object` is undefined for a deletion. Append each entry before responding. Replaying the
+ * entries restores the store.
  */
 export interface JournalEntry {
   readonly resourceVersion: number;

@@ -53,8 +53,8 @@ export function planDeletion(served: ServedType, live: KubeObject, options: Dele
 }
 
 /**
- * The propagation policy as finalizers, for the garbage collector to act on: it takes the children's owner references away
- * (orphan) or waits for the children to be gone (foreground) and then removes the finalizer.
+ * Converts the propagation policy to finalizers. The garbage collector removes the finalizer after it has cleared the
+ * dependents' owner references (orphan) or the dependents are deleted (foreground).
  */
 function finalizersAfter(served: ServedType, live: KubeObject, options: DeleteOptions): string[] {
   const others = (live.metadata.finalizers ?? []).filter((each) => each !== ORPHAN && each !== FOREGROUND);

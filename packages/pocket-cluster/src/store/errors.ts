@@ -3,7 +3,7 @@ import type { ResourceType } from "./contract.ts";
 
 /** Kubernetes' exact error responses. Clients match on the reason and the code. */
 
-/** One thing wrong with an object's field. `message` starts with what is wrong: "Required value", "Invalid value: 3: ...". */
+/** A validation error for one field. `message` starts with the error type, such as "Required value" or "Invalid value: 3: ...". */
 export interface FieldProblem {
   readonly field: string;
   readonly reason:
@@ -59,7 +59,7 @@ function kindAndGroup(type: ResourceType): Record<string, string> {
   return type.group === "" ? { kind: type.resource } : { group: type.group, kind: type.resource };
 }
 
-/** "deployments.apps", as messages name a resource. */
+/** Formats a resource for messages, such as "deployments.apps". */
 function qualifiedResource(type: ResourceType): string {
   return type.group === "" ? type.resource : `${type.resource}.${type.group}`;
 }

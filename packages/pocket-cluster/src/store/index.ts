@@ -1,4 +1,4 @@
-/** The object store of the pocket cluster: pure, synchronous, and it behaves as the Kubernetes API documents. */
+/** The pocket cluster's object store: synchronous, without I/O, and with Kubernetes API semantics. */
 export * from "./contract.ts";
 export { statusOf } from "./errors.ts";
 export { parseLabelSelector } from "./selectors/label-selector.ts";

@@ -1,4 +1,4 @@
-/** JSON values: what objects are made of. Objects in the store are frozen, so that parts can be shared between versions. */
+/** A JSON value. Stored objects are frozen, so that versions can share their unchanged parts. */
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 export interface JsonObject {
@@ -15,7 +15,7 @@ export function isList(value: unknown): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** Equal as JSON: the order of keys does not matter. */
+/** Compares JSON values, ignoring key order. */
 export function equal(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
@@ -32,14 +32,14 @@ export function equal(a: unknown, b: unknown): boolean {
   return true;
 }
 
-/** Freezes what is not frozen yet. A frozen part is taken to be frozen all the way down: only this function freezes. */
+/** Deep-freezes a value. Skips frozen parts, which is safe because only this function freezes them. */
 export function freeze<T>(value: T): T {
   if (typeof value !== "object" || value === null || Object.isFrozen(value)) return value;
   for (const part of Object.values(value)) freeze(part);
   return Object.freeze(value);
 }
 
-/** A deep copy that may be changed. */
+/** Returns a mutable deep copy. */
 export function copy<T extends Json>(value: T): T {
   if (isList(value)) return value.map(copy) as unknown as T;
   if (!isObject(value)) return value;

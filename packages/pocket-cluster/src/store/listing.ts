@@ -7,12 +7,12 @@ import { badRequest } from "./errors.ts";
 interface ListQuery {
   readonly collection: Collection;
   readonly options: ListOptions;
-  /** Undefined: no selector, so that the number of remaining items is known. */
+  /** Undefined without a selector. Only then is the number of remaining items known. */
   readonly matches: ((object: KubeObject) => boolean) | undefined;
   readonly resourceVersion: number;
 }
 
-/** One page of a list. Every page shows the state as of the first, as long as the history reaches back that far. */
+/** Returns one page of a list. All pages use the first page's resource version, while it is still in the history. */
 export function listPage({ collection, options, matches, resourceVersion }: ListQuery): ListResult {
   const token = options.continue === undefined || options.continue === "" ? undefined : readToken(options.continue);
   const version = token === undefined || token.version < 0 ? resourceVersion : token.version;
@@ -47,7 +47,7 @@ export function listPage({ collection, options, matches, resourceVersion }: List
 }
 
 interface ContinueToken {
-  /** -1: whatever is newest. */
+  /** Resource version of the list, or -1 for the latest. */
   readonly version: number;
   /** The key after which the next page starts. */
   readonly after: string;

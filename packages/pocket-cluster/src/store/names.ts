@@ -1,6 +1,6 @@
 /** Uids, generated names and timestamps, from the environment's randomness and clock. */
 
-/** Letters and digits that make no words, as a server uses for generated names. */
+/** Kubernetes' alphabet for generated names, chosen to avoid forming words. */
 const ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
 export function randomSuffix(random: () => number, length = 5): string {
@@ -20,7 +20,7 @@ export function randomUid(random: () => number): string {
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-${variant}${hex.slice(17, 20)}-${hex.slice(20)}`;
 }
 
-/** RFC 3339 in whole seconds, as object metadata carries it. */
+/** RFC 3339 in whole seconds, as used in object metadata. */
 export function timestamp(ms: number): string {
   return `${new Date(ms).toISOString().slice(0, 19)}Z`;
 }

@@ -29,7 +29,7 @@ export function scaleOf(served: ServedType, object: KubeObject): KubeObject {
   };
 }
 
-/** The object with the replicas that a written Scale asks for. */
+/** Returns the object with the replica count from a Scale. */
 export function withReplicas(served: ServedType, live: KubeObject, replicas: number): Draft {
   const paths = served.scale ?? workloadScale;
   return setAt(live as unknown as Draft, paths.specReplicas, replicas);

@@ -180,7 +180,7 @@ class Store implements ObjectStore {
     return { resourceVersion: this.#version, entries };
   }
 
-  /** A new definition is accepted at once, as an API server's own controller does a moment later. */
+  /** Marks a new definition as established immediately. Kubernetes does this asynchronously. */
   #establish(served: ServedType, definition: KubeObject): void {
     const key = { type: served.type, name: definition.metadata.name };
     const status = establishedStatus(definition, this.#environment.now());

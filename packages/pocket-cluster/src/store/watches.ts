@@ -5,7 +5,7 @@ import type { KubeObject, WatchEvent } from "./contract.ts";
 export interface Watcher {
   readonly namespace: string | undefined;
   readonly matches: (object: KubeObject) => boolean;
-  /** The object as the watched version of the type shows it. */
+  /** Converts an object to the watched API version. */
   readonly view: (object: KubeObject) => KubeObject;
   readonly listener: (event: WatchEvent) => void;
   /** Changes up to this version were already delivered. */

@@ -95,7 +95,7 @@ export function checkVersion(served: ServedType, live: KubeObject, metadata: Dra
   }
 }
 
-/** Owners that the request itself edits; an empty entry resets them all. */
+/** Returns the managedFields that the request sets explicitly. An empty entry resets them all. */
 export function givenOwners(metadata: Draft): readonly Ownership[] | undefined {
   const given = metadata["managedFields"];
   if (!Array.isArray(given) || given.length === 0) return undefined;
@@ -109,7 +109,7 @@ export function setOwners(metadata: Draft, owners: readonly Ownership[]): void {
   else metadata["managedFields"] = writeOwnerships(owners);
 }
 
-/** A write that changes nothing keeps the version, and the times of its owners. */
+/** Detects a no-op write, which must keep the resource version and the managedFields timestamps. */
 export function isSame(
   draft: Draft,
   live: KubeObject,

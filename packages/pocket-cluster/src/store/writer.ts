@@ -143,9 +143,9 @@ export class Writer {
     return live;
   }
 
-  /** Checks that the body is of the served kind and gives it the store's form. */
+  /** Checks the body's kind, and converts it to the stored form. */
   #decode(served: ServedType, body: unknown, options: WriteOptions, of?: { readonly patch: unknown }): Write {
-    if (!isObject(body)) throw errors.badRequest("the body of the request is no object");
+    if (!isObject(body)) throw errors.badRequest("the body of the request is not an object");
     this.#checkKind(served, body);
     let decoded;
     try {
@@ -286,7 +286,7 @@ export class Writer {
         errors.required("fieldManager", "is required for apply patch"),
       ]);
     }
-    if (!isObject(body)) throw errors.badRequest("error decoding YAML: the body of the request is no object");
+    if (!isObject(body)) throw errors.badRequest("error decoding YAML: the body of the request is not an object");
     this.#checkKind(served, body);
     checkName(body, key);
     const { metadata } = body;
@@ -360,7 +360,7 @@ export class Writer {
     };
   }
 
-  /** A type whose definition is being deleted takes no new objects. */
+  /** Rejects new objects while their CustomResourceDefinition is being deleted. */
   #refuseWhileTerminating(served: ServedType): void {
     if (!served.custom) return;
     const definition = this.#storage.find(DEFINITIONS, "", `${served.type.resource}.${served.type.group}`);

@@ -8,7 +8,7 @@ import { NothingToRestore, type BackupTool, type Restored, type RestoreOrder } f
 
 type Parts = RestoreParts & Omit<ArchiverParts, "server">;
 
-/** Time to read a target's list of objects. A target that hangs must not prevent the restore from another one. */
+/** Timeout for listing a target's objects. A hung target must not block a restore from another one. */
 const LIST_WITHIN_MS = 60_000;
 
 /** holdfast's own backup tool: full base backups and WAL in PostgreSQL's format (docs/reference/backup-format.md). */

@@ -30,9 +30,9 @@ const TICKS = {
   retryMax: 5,
   /** How often the archive is read again, to notice objects that were deleted. */
   reread: 240,
-  /** An archive that lacks older commits is behind. */
+  /** The archive counts as lagging if it lacks commits older than this. */
   behind: 60,
-  /** How long an upload may hold up the stream if the slot is over its limit, and in any case. */
+  /** How long an upload may block the stream while the slot is over its limit. `stalledMax` always applies. */
   stalled: 10,
   stalledMax: 330,
 };
@@ -134,13 +134,13 @@ export class Archiver {
   async #archive(signal: AbortSignal): Promise<void> {
     const { config, plan, keys, tickMs } = this.#parts;
     const whole = await this.#open();
-    // Before connecting to the server, so that the status shows what can be restored even if the server is down.
+    // Do this before connecting, so that the status shows what can be restored even if the server is down.
     if (this.#status.backups.length === 0) await this.#describeAll(whole, undefined, signal);
     const upstream = await resolveUpstream(this.#parts.server);
     await withUpstream(config, upstream, signal, async (client) => {
       const source = await examineUpstream(client);
       if (BigInt(source.walSegmentBytes) !== SEGMENT_BYTES)
-        throw new Error("the server's WAL segments don't have 16 MB");
+        throw new Error("the server's WAL segment size isn't 16 MB");
       const [database] = source.promotions;
       if (database === undefined) throw new Error("the database is still being created");
       if (database !== this.#database) await this.#describeAll(whole, database, signal);
@@ -167,27 +167,23 @@ export class Archiver {
       if (gap) this.#parts.log.warn({ target: this.name }, "WAL is missing in the archive: taking a base backup");
       const ended = new AbortController();
       const following = AbortSignal.any([signal, ended.signal]);
-      try {
-        await withUpstream(config, upstream, following, async (walClient) => {
-          const onProblem = (error: unknown): void => this.#setProblem("wal", error);
-          const archive = new WalArchive(target, keys, from, { onProblem, tickMs }, following);
-          const stream = new WalStream(walClient, from, slot, archive);
-          this.#parts.log.info({ target: this.name, from: formatLsn(from.position) }, "archiving WAL");
-          try {
-            const running = { ...session, signal: following };
-            await Promise.race([
-              stream.failed,
-              this.#watch(running, archive, stream),
-              this.#takeWhenDue(running, archive, gap),
-            ]);
-          } finally {
-            ended.abort();
-            await stream.close();
-          }
-        });
-      } finally {
-        ended.abort();
-      }
+      await withUpstream(config, upstream, following, async (walClient) => {
+        const onProblem = (error: unknown): void => this.#setProblem("wal", error);
+        const archive = new WalArchive(target, keys, from, { onProblem, tickMs }, following);
+        const stream = new WalStream(walClient, from, slot, archive);
+        this.#parts.log.info({ target: this.name, from: formatLsn(from.position) }, "archiving WAL");
+        try {
+          const running = { ...session, signal: following };
+          await Promise.race([
+            stream.failed,
+            this.#watch(running, archive, stream),
+            this.#takeWhenDue(running, archive, gap),
+          ]);
+        } finally {
+          ended.abort();
+          await stream.close();
+        }
+      });
     });
   }
 
@@ -207,7 +203,7 @@ export class Archiver {
   }
 
   /**
-   * Finds out until when all commits are archived. It asks the server, because the stream's own messages show only how much was sent, not how much is left.
+   * Tracks the time up to which all commits are archived. It queries the server, because the stream shows only how much was sent, not how much is left.
    * Resolves when a standby archives in place of this server.
    */
   async #watch({ client, signal }: Session, archive: WalArchive, stream: WalStream): Promise<void> {
@@ -274,7 +270,7 @@ export class Archiver {
           this.#failures += 1;
           this.#takeNotBefore = performance.now() + (retryAfterMs(this.#failures, Math.random()) * tickMs) / 1_000;
         }
-        // Also after a failure, because the target may be full.
+        // Prune after a failure too, because the target may be full.
         await prune(session.whole, { ...plan, keys }, clockOfTarget, log, signal);
         catalogue = await read();
       } else if (tick % TICKS.reread === 0) catalogue = await read();
@@ -282,7 +278,7 @@ export class Archiver {
     }
   }
 
-  /** Returns undefined if the server doesn't admit the application. The backup is valid without the counts. */
+  /** Returns undefined if the server rejects the application's login. The backup is valid without the counts. */
   async #countRows(): Promise<RowCounts | undefined> {
     const { config, server, plan, log } = this.#parts;
     if (plan.rehearsal === undefined) return undefined;

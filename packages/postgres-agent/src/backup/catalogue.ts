@@ -32,7 +32,7 @@ export class CatalogueReader {
   }
 
   async read(signal: AbortSignal): Promise<Catalogue> {
-    // In this order, so that the WAL of every listed backup is listed, too.
+    // List backups before WAL, so that the WAL of every listed backup is included.
     const base = await this.#target.list("base/", signal);
     const wal = await this.#target.list("wal/", signal);
     const names = new Set(base.map((object) => object.name));
@@ -105,8 +105,8 @@ export function endOf({ runs }: Archive): number {
 }
 
 /**
- * Returns the archive to restore a point in time from. The database with the newest backup before that time is the one that the store had. Of its copies, the
- * one whose WAL reaches furthest wins, unless an earlier one in the list, which is nearer, has a later backup on the same WAL.
+ * Returns the archive for a point in time. Selects the database with the newest backup before that time. Among its copies, prefers the
+ * one with the most recent WAL, unless a closer one (earlier in the list) has a later backup on the same WAL.
  */
 export function chooseArchive<T extends Omit<StoredArchive, "target">>(
   archives: readonly T[],

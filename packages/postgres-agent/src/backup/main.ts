@@ -32,7 +32,7 @@ const CLOCK_FRESH_MS = 300_000;
 export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> {
   const log = createLog(environment["NODE_NAME"] ?? "").child({ component: "postgres-backup" });
   const parsed = followSecrets(environment);
-  if (!parsed.ok) throw new Error(`the configuration is not complete: ${parsed.problems.join("; ")}`);
+  if (!parsed.ok) throw new Error(`invalid configuration: ${parsed.problems.join("; ")}`);
   mkdirSync(parsed.config.dataFolder, { recursive: true });
   const config = Object.assign(parsed.config, { dataFolder: realpathSync(parsed.config.dataFolder) });
   process.chdir(config.dataFolder);
@@ -43,11 +43,16 @@ export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> 
   await volume.clean();
   let heard: { readonly time: Date; readonly at: number } | undefined;
   let metrics = (): string => "";
-  const api = createVolumeServer(volume, () => volumeKey, {
-    onFailure: (error) => log.error({ error: String(error) }, "the backup volume failed"),
-    onTime: (time) => (heard = { time, at: performance.now() }),
-    metrics: () => metrics(),
-  });
+  const api = createVolumeServer(
+    volume,
+    () => volumeKey,
+    () => config.tls,
+    {
+      onFailure: (error) => log.error({ error: String(error) }, "the backup volume failed"),
+      onTime: (time) => (heard = { time, at: performance.now() }),
+      metrics: () => metrics(),
+    },
+  );
   api.listen(VOLUME_PORT, config.listenAddress);
   await once(api, "listening");
 
@@ -58,13 +63,13 @@ export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> 
   const targets = plan.targets.map((target) => ({
     name: target.name,
     isEncrypted: target.kind === "site" || target.encrypted,
-    open: () => retrying(() => openTarget(locate(target, volumeKey)), TICK_MS),
+    open: () => retrying(() => openTarget(locate(target, volumeKey, () => config.tls.authorities)), TICK_MS),
   }));
   const runAs = await chooseRunAs(await findBinaries(config), config);
   const parts = { config, plan, runAs, keys, log, tickMs: TICK_MS, onChange: exchange.changed };
   const tool = new ArchiveTool(parts, targets, { name: config.nodeName, open: () => Promise.resolve(volume) });
   const restorer = new Restorer(parts, tool);
-  // A restore that was interrupted must not keep its space.
+  // Free the disk space of an interrupted restore.
   await restorer.endRestored();
   const status = () => ({ targets: tool.status, ...restorer.status });
   metrics = () => renderMetrics(plan.store, status());

@@ -22,7 +22,7 @@ export function renderMetrics(
         seconds(backups.at(-1)?.endedAt ?? "1970-01-01"),
       ]),
     ]),
-    family("holdfast_backup_rehearsal_passed", "1 if the last restore of a backup could be read, otherwise 0.", [
+    family("holdfast_backup_rehearsal_passed", "1 if the last test restore passed, otherwise 0.", [
       ...(rehearsal === undefined
         ? []
         : [[{ store, target: rehearsal.target }, rehearsal.state === "passed" ? 1 : 0] as const]),

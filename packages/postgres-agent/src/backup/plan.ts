@@ -25,7 +25,13 @@ export interface BackupPlan {
 }
 
 export type PlannedTarget =
-  | { readonly name: string; readonly kind: "site"; readonly host: string; readonly port: number }
+  | {
+      readonly name: string;
+      readonly kind: "site";
+      readonly host: string;
+      readonly port: number;
+      readonly serverName: string;
+    }
   | {
       readonly name: string;
       readonly kind: "s3" | "azure-blob";
@@ -45,9 +51,8 @@ const CREDENTIALS = {
   "azure-blob": ["AZURE_STORAGE_ACCOUNT_NAME", "AZURE_STORAGE_ACCOUNT_KEY"],
 } as const;
 
-export function locate(target: PlannedTarget, volumeKey: string): TargetLocation {
-  if (target.kind === "site")
-    return { kind: "site", host: target.host, port: target.port, key: volumeKey, timeoutMs: TIMEOUT_MS };
+export function locate(target: PlannedTarget, volumeKey: string, authorities: () => string): TargetLocation {
+  if (target.kind === "site") return { ...target, authorities, key: volumeKey, timeoutMs: TIMEOUT_MS };
   const { kind, endpoint, container, prefix, secret, lockDays } = target;
   const read = (key: string): string => {
     if (!existsSync(join(secret, key))) throw new Error(`the Secret of the backup target ${target.name} has no ${key}`);
@@ -78,9 +83,9 @@ export async function readSecrets(folder: string, { recipients }: BackupPlan): P
   return { keys: await keysOf(read("age-identity"), recipients), volumeKey: read("volume-key") };
 }
 
-/** Derives the keys from a key file of age and additional recipients. Backups are encrypted for the first key; the others open older backups. */
+/** Derives the keys from an age key file and additional recipients. Backups are encrypted for the first key; the others decrypt older backups. */
 export async function keysOf(file: string, others: readonly string[]): Promise<Keys> {
   const identities = file.match(/^AGE-SECRET-KEY-\S+/gm);
-  if (identities === null) throw new Error("age-identity in the backup Secret has no private key of age");
+  if (identities === null) throw new Error("age-identity in the backup Secret has no age private key");
   return { identities, recipients: [await identityToRecipient(identities[0]), ...others] };
 }

@@ -13,7 +13,7 @@ const CLOCK = "clock.partial";
 export type OtherClock = (target: BackupTarget, signal: AbortSignal) => Promise<Date | undefined>;
 
 export const clockOfTarget: OtherClock = async (target, signal) => {
-  // An empty object fits into a target that is full.
+  // An empty object can be written even if the target is full.
   await target.put(CLOCK, Buffer.alloc(0), signal);
   return (await target.list(CLOCK, signal))[0]?.modifiedAt;
 };
@@ -34,7 +34,7 @@ export async function prune(
       if (targetNow === undefined) return;
       if (Math.abs(targetNow.getTime() - Date.now()) > CLOCKS_APART_MS)
         throw new Error(`the clocks differ: the other one shows ${targetNow.toISOString()}`);
-      // If a restore replaced the database, only its last backup outlasts the promised period.
+      // If a restore replaced the database, only its last backup is kept beyond the retention period.
       const isReplaced = archives.some(
         ({ catalogue: other }) => other.backups.length >= keep && endOf(other) > endOf(catalogue),
       );

@@ -16,6 +16,7 @@ import type { Log } from "../log.ts";
 import { prepareDatabase } from "../prepare.ts";
 import type { RunAs } from "../run-as.ts";
 import { PostgresServer } from "../server.ts";
+import { OWN_OPTIONS } from "../session.ts";
 import { FILES, renderAccess, renderLines, renderSettings } from "../settings.ts";
 import { backupsFor, runOf, type BaseBackup } from "./archive.ts";
 import type { StoredArchive } from "./catalogue.ts";
@@ -37,9 +38,6 @@ type RestoreRequest = RestoreOrder & StoredArchive;
 const STOP_WITHIN_MS = 6_000;
 /** PostgreSQL exits with this message if the WAL ends before the requested point in time. */
 const NOTHING_LATER = "recovery ended before configured recovery target";
-
-/** The owner of a database can change its default settings. They must not apply to a superuser's session. */
-const SUPERUSER_OPTIONS = "-c search_path=pg_catalog -c statement_timeout=0 -c default_transaction_read_only=off";
 const GAP = "WAL is missing in the archive";
 
 /** Restores the newest backup from before the requested point in time, and replays WAL up to that point. */
@@ -69,7 +67,7 @@ export async function restore(given: RestoreParts, request: RestoreRequest): Pro
     await rm(socket, { recursive: true, force: true });
   };
   const connect = async (database: string = SUPERUSER, user: string = SUPERUSER): Promise<Client> => {
-    const options = user === SUPERUSER ? SUPERUSER_OPTIONS : "";
+    const options = user === SUPERUSER ? OWN_OPTIONS : "";
     const client = new pg.Client({ host: socket, port: config.postgresPort, user, database, options });
     client.on("error", () => undefined);
     await client.connect();
@@ -110,7 +108,7 @@ export async function restore(given: RestoreParts, request: RestoreRequest): Pro
   const settle = async (): Promise<void> => {
     ended.abort();
     await Promise.allSettled([feeding, replaying]);
-    // If WAL could not be read, that is the result, even if the server noticed it first.
+    // A WAL read error takes precedence, even if the server failed first.
     await feeding;
   };
   try {

@@ -88,12 +88,15 @@ export class Restorer {
       warning && `. Warning: ${warning}`,
     ].join("");
     if (inPlace === true) {
-      if (plan.server === undefined) throw new Error(`${config.nodeName} has no server of ${plan.store}`);
+      if (plan.server === undefined) throw new Error(`${config.nodeName} has no server for ${plan.store}`);
       if (warning !== undefined && from === undefined)
         throw new Error(`${warning}. The store is unchanged. To use this data anyway, add --from ${target}`);
-      await replaceInPlace(config, plan.server, restored, signal);
+      const isFinal = await replaceInPlace(config, plan.server, restored, signal);
       await this.#delete();
-      return `${plan.store} now has the restored data${details}. The restore is final when \`holdfast status\` shows the standbys streaming`;
+      const caveat = isFinal
+        ? ""
+        : ". Warning: a failover undoes this until `holdfast status` shows the standbys streaming";
+      return `${plan.store} now has the restored data${details}${caveat}`;
     }
     if (replacesLost === true) {
       const client = await restored.connect();
@@ -115,7 +118,7 @@ export class Restorer {
     return "the restored server and its data are deleted";
   }
 
-  /** Cancels the previous action and waits for its end, because all actions use the same folder. */
+  /** Cancels the previous action and waits for it to finish, because all actions use the same folder. */
   #exclusively<T>(action: (signal: AbortSignal) => Promise<T>): Promise<T> {
     this.#latest?.cancel.abort(new Error("a later request canceled this restore"));
     const cancel = new AbortController();

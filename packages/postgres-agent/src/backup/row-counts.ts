@@ -18,7 +18,7 @@ export async function countRows(client: Client): Promise<RowCounts> {
   const deadline = performance.now() + ALL_WITHIN_MS;
   await client.query(`set statement_timeout = ${TABLE_WITHIN_MS}; set max_parallel_workers_per_gather = 0`);
   const tables = await listTables(client);
-  // In this order: all transactions before `oldest` have ended before `position`.
+  // The order matters: all transactions before `oldest` must have ended before `position`.
   const oldest = await valueOf(client, "select pg_snapshot_xmin(pg_current_snapshot())");
   const position = await valueOf(
     client,

@@ -42,7 +42,7 @@ export class StatusExchange {
       this.#log.info({ request: request.kind, state }, message);
       this.changed();
     };
-    answer("accepted", `began to carry out the request: ${request.kind}`);
+    answer("accepted", `started the request: ${request.kind}`);
     action(request).then(
       (message) => answer("done", message),
       (error: unknown) => answer("failed", error instanceof Error ? error.message : String(error)),

@@ -11,7 +11,7 @@ export interface BackupTool {
   run(signal: AbortSignal): Promise<void>;
   /** Takes a base backup. Resolves with the names of the targets that have it. */
   takeNow(signal: AbortSignal): Promise<readonly string[]>;
-  /** Starts a server with restored data. Throws NothingToRestore if no backup fits the order. */
+  /** Starts a server with restored data. Throws NothingToRestore if no backup matches the request. */
   restore(order: RestoreOrder): Promise<Restored>;
 }
 
@@ -41,7 +41,7 @@ export interface Restored {
   readonly lastCommit: Date | undefined;
   /** Number of tables whose rows were compared with the count at backup time. */
   readonly comparedTables: number;
-  /** Why the data may be older than ordered. */
+  /** Why the data may be older than requested. */
   readonly warning?: string | undefined;
 }
 

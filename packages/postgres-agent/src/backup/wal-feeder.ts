@@ -4,27 +4,13 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Owner } from "../files.ts";
 import { parseWalObject, SEGMENT_BYTES } from "./archive.ts";
+import fetchScript from "./fetch.sh" with { type: "text" };
 import { unseal, type Keys } from "./sealing.ts";
 import type { BackupTarget, StoredObject } from "./targets/target.ts";
 
 const LOOK_MS = 20;
 /** Number of segments to prefetch. */
 const AHEAD = 3;
-
-/**
- * The `restore_command` of PostgreSQL. It writes the name of the requested file into a folder, and waits until the file appears there. A new process that
- * reads the archive itself would take longer to start than replaying a segment.
- */
-const SCRIPT = `#!/bin/sh
-# sh fetch.sh NAME DESTINATION
-folder=$(dirname "$0")
-: > "$folder/wanted/$1"
-until [ -e "$folder/ready/$1" ] || [ -e "$folder/missing/$1" ]; do
-  [ -d "$folder/wanted" ] || exit 255
-  sleep 0.02
-done
-[ -e "$folder/ready/$1" ] && mv "$folder/ready/$1" "$2"
-`;
 
 /** Provides WAL files from an archive to a server during a restore. */
 export class WalFeeder {
@@ -62,7 +48,7 @@ export class WalFeeder {
       await mkdir(join(this.#folder, name), { mode: 0o700 });
       if (this.#owner !== undefined) chownSync(join(this.#folder, name), this.#owner.uid, this.#owner.gid);
     }
-    await writeFile(join(this.#folder, "fetch.sh"), SCRIPT, { mode: 0o755 });
+    await writeFile(join(this.#folder, "fetch.sh"), fetchScript, { mode: 0o755 });
   }
 
   /**

@@ -39,6 +39,6 @@ export function parseBackupMessage(message: Uint8Array): BackupMessage {
 
 function readString(message: Uint8Array, from: number): [text: string, next: number] {
   const end = message.indexOf(0, from);
-  if (end < 0) throw new Error("base backup: a name does not end");
+  if (end < 0) throw new Error("base backup: unterminated name");
   return [Buffer.from(message.subarray(from, end)).toString("utf8"), end + 1];
 }

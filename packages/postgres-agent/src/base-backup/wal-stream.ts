@@ -105,11 +105,11 @@ export class WalStream {
   }
 
   handleDataRow(): void {
-    // As above.
+    // Ignored: handleReadyForQuery follows.
   }
 
   handleCommandComplete(): void {
-    // As above.
+    // Ignored: handleReadyForQuery follows.
   }
 
   handleReadyForQuery(): void {

@@ -18,7 +18,10 @@ export const agentMutants = {
   }),
   fencedServesReads: mutant(fenced, "the application may log in", { admitsApplication: () => true }),
   readsBeforeFollowing: mutant(fenced, "a former primary serves reads before it follows the new one", {
-    admitsApplication: (desired) => agentRules.admitsApplication(desired, true),
+    admitsApplication: (desired, seen) => agentRules.admitsApplication(desired, { ...seen, servesReads: true }),
+  }),
+  readsBeforePromotion: mutant(fenced, "a new primary serves reads before it has replayed its WAL", {
+    admitsApplication: (desired, seen) => agentRules.admitsApplication(desired, { ...seen, isReplaying: false }),
   }),
   listForgotten: mutant("the first commit after a fence waits", "a fenced server has no list of standbys", {
     awaitedBy: (desired) => (desired?.role === "primary" ? desired.syncStandbys : []),

@@ -9,7 +9,7 @@ const moment = "a lease is taken over when it has not moved for its whole time";
 const reports = "a candidate reports after it has stopped receiving, and the furthest wins";
 const switchovers = "a switchover is to a site that has everything";
 
-/** The election has the wrong winner. */
+/** Makes the election choose the wrong winner. */
 function concluding(
   choose: (election: NonNullable<Lease["election"]>, right: SiteName) => SiteName,
 ): Partial<FailoverRules> {

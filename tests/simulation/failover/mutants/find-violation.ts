@@ -42,17 +42,19 @@ export async function findAnyViolation(
 }
 
 async function simulate(plan: Plan, run: number, mutation: Mutation): Promise<RunOutcome> {
-  const { fleet, store, name, forcedUntilMs: healedMs } = plan;
+  const { fleet, store, name, healedMs } = plan;
   const { agent } = mutation;
   const seed = `${name}-${run}`;
+  const faults = faultsOf(plan, seed);
   const restore = useLightAbortControllers();
   try {
     const options = {
       setup: setupOf(fleet, store),
       startSite: startMutant(fleet, store, mutation),
       drain,
-      faults: faultsOf(plan, seed),
-      ...(healedMs !== undefined && { lossAccepted: true, times: { healedMs, endMs: healedMs + 6000 } }),
+      faults,
+      lossAccepted: faults.some(({ fault }) => fault.kind === "failover-forced"),
+      ...(healedMs !== undefined && { times: { healedMs, endMs: healedMs + 6000 } }),
       ...(agent && { agentRules: { ...agentRules, ...agent } }),
     };
     return await simulateRun(options, seed);

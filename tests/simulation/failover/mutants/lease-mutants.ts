@@ -84,6 +84,23 @@ export const leaseMutants = {
       }),
     },
   },
+  shortenedAtOnce: {
+    rule: "other sites wait as long as the lease lasts (A10)",
+    name: "a shorter TTL is written before the database uses it",
+    mutation: {
+      rules: () => ({
+        applyTransition: (...args) => {
+          const next = failoverRules.applyTransition(...args);
+          return next?.shortening ? { ...without(next, "shortening"), ttlMs: next.shortening.ttlMs } : next;
+        },
+      }),
+    },
+  },
+  writableAfterAbdication: {
+    rule: "a lease is given up only after it has ended at the database",
+    name: "a failing database gets the usual expiry",
+    mutation: { rules: () => ({ writableUntil: (_memory, heldUntil) => heldUntil }) },
+  },
   aloneTtlIgnored: {
     rule: "other sites wait as long as the lease lasts (A10)",
     name: "a forced failover doesn't wait for the long lease of a local-only primary",

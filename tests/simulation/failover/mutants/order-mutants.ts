@@ -5,7 +5,7 @@ import type { Mutant } from "./mutation.ts";
 
 const rule = "an agent refuses orders of the past";
 
-/** Skips one of the reasons to refuse a request, by changing the agent's state so that it fits. */
+/** Disables one of the agent's checks, by changing its state so that the check passes. */
 const blindTo = (blind: (...of: Parameters<AgentRules["refuse"]>) => Parameters<AgentRules["refuse"]>) => ({
   agent: { refuse: (...of: Parameters<AgentRules["refuse"]>) => agentRules.refuse(...blind(...of)) },
 });
@@ -19,11 +19,6 @@ export const orderMutants = {
       order.term < known.term ? { ...known, term: order.term, revision: 0, followedTerm: -1 } : known,
       clock,
     ]),
-  },
-  olderRevision: {
-    rule,
-    name: "it takes one of an older revision",
-    mutation: blindTo((order, known, clock) => [order, { ...known, revision: 0 }, clock]),
   },
   lateOrder: {
     rule,

@@ -9,8 +9,8 @@ export interface Plan {
   readonly fleet: Fleet;
   readonly store: PostgresqlStore;
   readonly faults: (random: SeededRandom) => readonly TimedFault[];
-  /** Set if an operator forces a failover: when all faults have ended. */
-  readonly forcedUntilMs?: number;
+  /** When all faults have ended, if that is later than usual. */
+  readonly healedMs?: number;
 }
 
 export function faultsOf({ faults }: Plan, seed: string): readonly TimedFault[] {
@@ -62,7 +62,7 @@ const slowRound: Plan = {
   },
 };
 
-/** A standby returns over a slow link, and the primary fails at about the time when it joins. */
+/** A standby returns over a slow link, and the primary fails just as the standby rejoins. */
 const lostWhileJoining: Plan = {
   name: "a standby comes back over a slow link, and the primary is lost",
   ...two,
@@ -158,22 +158,6 @@ const switchoverAndSlowAgent: Plan = {
   ],
 };
 
-const rejoinAndSlowAgent: Plan = {
-  name: "a standby comes and goes while orders arrive late and out of order, and the primary is lost",
-  ...patient,
-  faults: (random) => {
-    const ms = random.between(2800, 4800);
-    return [
-      at(1500, slow(seattle, portland, random.between(150, 350), 6500)),
-      at(1500, { kind: "agent-slow", site: seattle, extraMs: random.between(500, 900), forMs: 6500 }),
-      ...[1600, 3000].map((goneMs) =>
-        at(goneMs, { kind: "agent-killed", site: portland, forMs: random.between(200, 500) }),
-      ),
-      at(ms, killed(seattle, 8000 - ms)),
-    ];
-  },
-};
-
 const returnsCutOff: Plan = {
   name: "the primary's site loses power, and is cut off when it returns",
   ...two,
@@ -234,7 +218,7 @@ const slowThenCutOff: Plan = {
 const forcedWhileAlone: Plan = {
   name: "a local-only primary is cut off, and an operator forces a failover, at first too early",
   ...two,
-  forcedUntilMs: 19_000,
+  healedMs: 19_000,
   faults: (random) => [
     at(3000, cut(seattle, portland, 15_000)),
     at(random.between(5000, 5500), isolated(seattle, 13_000)),
@@ -245,7 +229,7 @@ const forcedWhileAlone: Plan = {
 const forcedPastStandby: Plan = {
   name: "the primary and its standby are lost, and an operator forces a failover to a site that is behind",
   ...three,
-  forcedUntilMs: 11_000,
+  healedMs: 11_000,
   faults: (random) => [
     at(3000, cut(seattle, tacoma, 4000)),
     at(6000, killed(seattle, 4000)),
@@ -258,6 +242,29 @@ const returnsWithoutLink: Plan = {
   name: "the primary's site loses power, and reaches only the witness when it returns",
   ...two,
   faults: (random) => [at(3000, killed(seattle, random.between(1800, 2200))), at(3000, cut(seattle, portland, 5000))],
+};
+
+const lostWhileShortening: Plan = {
+  name: "the lease grows, and the primary's controller hangs just when it shrinks again",
+  ...two,
+  healedMs: 27_000,
+  faults: (random) => [
+    at(2500, paused(seattle, 600)),
+    at(22_500, slow(seattle, portland, 60, 1500)),
+    at(22_500, slow(seattle, boise, 60, 1500)),
+    at(random.between(23_100, 23_500), paused(seattle, 3000)),
+  ],
+};
+
+const recoversTooLate: Plan = {
+  name: "the primary's server recovers just when its site gives up the lease, and the controller hangs",
+  ...two,
+  faults: (random) => [
+    at(3000, { kind: "disk-full", site: seattle, forMs: random.between(1500, 2200) }),
+    at(4700, slow(seattle, portland, 40, 700)),
+    at(4700, slow(seattle, boise, 40, 700)),
+    at(random.between(5000, 5300), paused(seattle, 2000)),
+  ],
 };
 
 export const plans = {
@@ -278,7 +285,8 @@ export const plans = {
   hangingController,
   switchoverWhenCut,
   switchoverAndSlowAgent,
-  rejoinAndSlowAgent,
+  lostWhileShortening,
+  recoversTooLate,
   returnsCutOff,
   witnessForgets,
 };

@@ -66,7 +66,7 @@ function rememberMarks(): Partial<FailoverRules> {
   };
 }
 
-/** Standbys that the database no longer waits for. */
+/** Stops waiting for a standby before the register has dropped it. */
 function stopWaitingFirst(): Partial<FailoverRules> {
   let leaving: string | undefined;
   return {

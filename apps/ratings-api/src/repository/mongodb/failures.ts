@@ -1,7 +1,7 @@
 import { MongoNetworkError, MongoServerError, MongoServerSelectionError, MongoWriteConcernError } from "mongodb";
 import { DatabaseUnavailable } from "../contract.ts";
 
-/** The timeout expired first. */
+/** Thrown if an operation times out. */
 export class GivenUp extends Error {
   override readonly name = "GivenUp";
 }

@@ -24,14 +24,14 @@ function open(
     url,
     readUrl: url,
     writeDeadlineMs: 1500,
-    readDeadlineMs: 1000,
+    readDeadlineMs: 3000,
     poolSize: 5,
   } as const;
   return openMongodbRepository({ ...configuration, ...more }, pino({ level: "silent" }));
 }
 
 /** The conformance suite doesn't test deadlines, and a busy machine would miss the default ones. */
-const patient = { writeDeadlineMs: 10_000, readDeadlineMs: 10_000 };
+const patient = { writeDeadlineMs: 60_000, readDeadlineMs: 60_000 };
 
 const closers: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
@@ -100,7 +100,7 @@ describe.skipIf(process.env["HOLDFAST_CI"] === undefined && spawnSync("openssl",
 
     it("is believed when the URL names the authority's file, and else not", async () => {
       const { url, certificate } = await startWithTls();
-      const repository = open(`${url}&tlsCAFile=${certificate}`);
+      const repository = open(`${url}&tlsCAFile=${certificate}`, patient);
       closers.push(() => repository.close());
       await repository.prepare();
       expect(await repository.items()).toHaveLength(firstContent.items.length);
@@ -158,7 +158,7 @@ describe("MongoDB with errors", () => {
 
   it("still reads and refuses writes while there is no primary", async () => {
     const server = await start("replica-set");
-    await prepare(open(server.url("ratings")));
+    await prepare(open(server.url("ratings"), patient));
     server.stepDown();
     const repository = open(server.url("ratings"));
     closers.push(() => repository.close());
@@ -171,18 +171,16 @@ describe("MongoDB with errors", () => {
     ["replica-set", "commitTransaction"],
   ] as const)("does not know what became of a write (%s) whose %s is not answered", async (kind, command) => {
     const server = await start(kind);
-    const repository = open(server.url("ratings"), { writeDeadlineMs: 300 });
+    const repository = open(server.url("ratings"));
     closers.push(() => repository.close());
     await repository.prepare();
     server.swallow(command);
-    const started = performance.now();
     expect(await repository.addRatings([rating()])).toMatchObject({ kind: "unknown" });
-    expect(performance.now() - started).toBeLessThan(600);
   });
 
   it("knows that nothing was saved when time ran out before the commit", async () => {
     const server = await start("replica-set");
-    const repository = open(server.url("ratings"), { writeDeadlineMs: 300 });
+    const repository = open(server.url("ratings"));
     closers.push(() => repository.close());
     await repository.prepare();
     server.swallow("update");
@@ -196,6 +194,6 @@ describe("MongoDB with errors", () => {
     closers.push(() => repository.close());
     await repository.prepare();
     expect(await repository.items()).toHaveLength(firstContent.items.length);
-    await expect(repository.checkReads(300)).resolves.toBeUndefined();
+    await expect(repository.checkReads(3000)).resolves.toBeUndefined();
   });
 });

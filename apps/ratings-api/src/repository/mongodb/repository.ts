@@ -79,7 +79,7 @@ export function openMongodbRepository(database: DatabaseConfiguration, log: Logg
     throw unavailable(failure);
   }
 
-  /** Runs `work`, which calls `sending` before the step that can store something. Returns in time. */
+  /** Runs `work` with a deadline. `work` must call `sending` before any step that can store data. */
   async function write(
     work: (session: ClientSession, sending: () => void) => Promise<WriteOutcome>,
   ): Promise<WriteOutcome> {
@@ -186,7 +186,7 @@ export function openMongodbRepository(database: DatabaseConfiguration, log: Logg
         });
         if (reused) return { kind: "key-reused" };
         sending();
-        // Writes existing documents again without a change, so that the acknowledgement includes the first attempt.
+        // Rewrite existing documents unchanged, so that the acknowledgement also covers the first attempt.
         await primary.ratings.bulkWrite(documents.map(upsert), { session });
         return { kind: "saved" };
       }),
@@ -267,7 +267,7 @@ class Source {
   }
 }
 
-/** Creates indexes and initial content. A complete database is only read, so it needs no primary. */
+/** Creates indexes and initial content. If they already exist, it only reads, so it needs no primary. */
 async function prepare(source: Source): Promise<void> {
   await source.connect();
   const { items, sites, ratings } = source;

@@ -67,7 +67,7 @@ interface Settings extends pg.PoolConfig {
   readonly max: number;
 }
 
-/** A limited connection pool for a database. All calls return in time. */
+/** A bounded connection pool. Every call has a deadline. */
 export class Connections {
   readonly #name: PoolState["name"];
   readonly #pool: pg.Pool;
@@ -158,7 +158,7 @@ export class Connections {
     );
     if (this.#unreachable) this.#attempt = attempt;
     void attempt.then((failure) => {
-      // If connections are open, only waiting for a free one took too long.
+      // If connections are open, the database is reachable and the pool was only exhausted.
       this.#unreachable = failure !== undefined && this.#pool.totalCount === 0;
       if (this.#attempt === attempt) this.#attempt = undefined;
     });

@@ -1,4 +1,4 @@
-/** Named, so that each connection parses and plans them once. */
+/** Queries are named, so that each connection parses and plans them only once. */
 export const selectItems = {
   name: "items",
   text: "SELECT id, uid, name, img FROM items ORDER BY uid NULLS LAST, name, id",

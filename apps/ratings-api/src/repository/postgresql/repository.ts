@@ -7,7 +7,7 @@ import { firstContent } from "../../first-content.ts";
 import type { Item, Tally, ThemedSite } from "../../ratings.ts";
 import { DatabaseUnavailable, type RatingsRepository, type WriteOutcome } from "../contract.ts";
 import { ReadRoute } from "../read-route.ts";
-import { type Client, Connections, NoAnswer } from "./connections.ts";
+import { type Client, Connections, NoAnswer, NoConnection } from "./connections.ts";
 import { CommitInDoubt, explain, type Failure, unavailable } from "./failures.ts";
 import * as queries from "./queries.ts";
 import { fillItems, fillSites, isComplete, isFilled, schema, schemaLock } from "./schema.ts";
@@ -33,7 +33,7 @@ export function openPostgresqlRepository(database: DatabaseConfiguration, log: L
   const route = new ReadRoute();
   const stalledCommits = new StalledCommits(writes);
 
-  /** Asks one database, then the other. Without a replica, tries again with a new connection. */
+  /** Queries one database and falls back to the other. Without a replica, retries on a new connection. */
   async function read<Row extends pg.QueryResultRow>(
     query: pg.QueryConfig,
     deadlineMs = readDeadlineMs,
@@ -52,13 +52,14 @@ export function openPostgresqlRepository(database: DatabaseConfiguration, log: L
       } catch (error) {
         if (hasReplica && source === reads) route.replicaFailed(performance.now());
         failure ??= error;
+        if (isSlowLogin(error) && performance.now() - start < deadlineMs) order.push(source);
       }
     }
     throw unavailable(failure);
   }
 
   /**
-   * Runs one autocommitted statement. If the connection breaks, tries again, which the IDs make safe, and which turns most "unknown" results into
+   * Runs one statement in autocommit mode. Retries if the connection breaks: the IDs make that safe, and it turns most "unknown" results into
    * "saved". An unconfirmed write is abandoned by closing its connection; it is never cancelled.
    */
   async function write<Row extends pg.QueryResultRow>(query: pg.QueryConfig): Promise<Written<Row>> {
@@ -78,7 +79,7 @@ export function openPostgresqlRepository(database: DatabaseConfiguration, log: L
         if (failure.fault) throw error;
         // The first attempt may have been stored even if the second wasn't.
         if (!failure.certain) inDoubt ??= failure;
-        const again = attempt === 1 && failure.retryable && performance.now() < deadline;
+        const again = (attempt === 1 || isSlowLogin(error)) && failure.retryable && performance.now() < deadline;
         if (!again) return { failure: inDoubt ?? failure };
       }
     }
@@ -87,11 +88,15 @@ export function openPostgresqlRepository(database: DatabaseConfiguration, log: L
   return {
     async prepare() {
       if (await isPrepared()) return;
-      try {
-        await writes.use(writeDeadlineMs, prepareSchema);
-      } catch (error) {
-        if (explain(error).fault) throw error;
-        throw unavailable(error);
+      const deadline = performance.now() + writeDeadlineMs;
+      for (;;) {
+        try {
+          await writes.use(writeDeadlineMs, prepareSchema);
+          break;
+        } catch (error) {
+          if (explain(error).fault) throw error;
+          if (!isSlowLogin(error) || performance.now() >= deadline) throw unavailable(error);
+        }
       }
       log.info("the database is set up");
     },
@@ -140,7 +145,7 @@ export function openPostgresqlRepository(database: DatabaseConfiguration, log: L
     },
   };
 
-  /** A complete replica means that the primary is complete, too. */
+  /** If the replica is set up, so is the primary. */
   async function isPrepared(): Promise<boolean> {
     try {
       const [complete] = await read<{ complete: boolean }>(isComplete);
@@ -152,6 +157,11 @@ export function openPostgresqlRepository(database: DatabaseConfiguration, log: L
       throw error;
     }
   }
+}
+
+/** A busy server may need several attempts, each with a longer timeout. Nothing was sent, so they are safe. */
+function isSlowLogin(error: unknown): boolean {
+  return error instanceof NoConnection && error.isLoginTimeout;
 }
 
 interface ItemRow {

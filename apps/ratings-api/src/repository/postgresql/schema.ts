@@ -1,7 +1,7 @@
-/** Instances that start together take turns with this advisory lock, because `CREATE ... IF NOT EXISTS` alone can still conflict in the catalogue. */
+/** Advisory lock that serializes schema creation. Concurrent `CREATE ... IF NOT EXISTS` statements can still conflict in the catalogue. */
 export const schemaLock = 7_203_114_551;
 
-/** Each statement can be repeated at any time. */
+/** All statements are idempotent. */
 export const schema = `
 CREATE TABLE IF NOT EXISTS items (
   id    text PRIMARY KEY CHECK (id ~ '^[0-9a-f]{24}$'),

@@ -22,7 +22,7 @@ export class StalledCommits {
     this.#answer = undefined;
   }
 
-  /** Returns why a write should not be tried now: it isn't sent, so nothing is stored. Asks the server at most every 50 ms. */
+  /** Returns a reason to reject a write before sending it, if there is one. Queries the server at most every 50 ms. */
   async refusal(): Promise<Failure | undefined> {
     if (this.#waiting.size === 0) return undefined;
     const now = performance.now();

@@ -13,7 +13,7 @@ export class AnswerCounter {
     tcp: new Float64Array(17),
   };
 
-  /** `answer`: absent where there was none. An extended rcode counts by its lower bits. */
+  /** `answer` is absent for a dropped query. An extended rcode is counted by its lower bits. */
   count(transport: Transport, answer: Buffer | undefined): void {
     const at = answer === undefined ? DROPPED : (answer[3] ?? 0) & 0xf;
     this.#counts[transport][at] = (this.#counts[transport][at] ?? 0) + 1;

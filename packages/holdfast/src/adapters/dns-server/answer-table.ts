@@ -65,7 +65,7 @@ class CompiledZone {
     const type = query.readUInt16BE(end - 4);
     if (query.readUInt16BE(end - 2) !== dnsClass.IN) return undefined;
     if (type === recordType.AXFR || type === recordType.IXFR) return undefined;
-    // A length octet is at most 63, so none of them looks like a capital.
+    // Length octets are at most 63, so lowercasing can't change them.
     const name = query.toString("latin1", HEADER, end - 4).replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase());
     const found = this.#entries.get(name + query.toString("latin1", end - 4, end));
     if (found) return found;

@@ -174,7 +174,8 @@ describe("over TCP (RFC 7766)", () => {
   it("closes a connection on which no whole query arrives", async () => {
     const socket = await dial(await serve({ idleMs: 30 }));
     socket.write(Buffer.of(0));
-    await once(socket, "close");
+    // The connection is reset if the server closes it before reading the byte.
+    await new Promise((resolve) => socket.on("error", () => undefined).once("close", resolve));
     expect(socket.destroyed).toBe(true);
   });
 

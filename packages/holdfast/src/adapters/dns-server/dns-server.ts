@@ -35,7 +35,7 @@ export async function serveDns(options: DnsServerOptions): Promise<DnsServer> {
       counter.count(transport, length === 0 ? undefined : out);
       return length;
     } catch (error) {
-      // In an event handler, the error would end the process, and with it all other queries.
+      // An uncaught error in an event handler would crash the process.
       onError(error as Error);
       return 0;
     }

@@ -32,7 +32,7 @@ export const outOctets: Readonly<Record<Transport, number>> = { udp: 1232, tcp: 
 
 export const HEADER = 12;
 const NAME_OCTETS_MAX = 255;
-/** Over UDP without EDNS (RFC 1035 4.2.1). */
+/** Maximum UDP message size without EDNS (RFC 1035 4.2.1). */
 const UDP_OCTETS_CLASSIC = 512;
 const OPT_OCTETS = 11;
 
@@ -74,7 +74,7 @@ function questionEnd(query: Buffer): number {
 /** Largest response that the client accepts. */
 interface Client {
   readonly octetsMax: number;
-  /** -1: no EDNS, so the answer has none either (RFC 6891 6.1.1). */
+  /** -1 if the query has no EDNS. The response then omits it too (RFC 6891 6.1.1). */
   readonly ednsVersion: number;
   readonly dnssecOk: boolean;
 }
@@ -92,7 +92,7 @@ function readClient(query: Buffer, end: number, transport: Transport): Client | 
   if (nothingElse && extras === 1 && isPlainOpt(query, end)) {
     return clientOf(query.readUInt16BE(end + 3), query[end + 6] ?? 0, ((query[end + 7] ?? 0) & 0x80) !== 0, transport);
   }
-  // Rare: EDNS options, signatures, records where a query has none.
+  // Slow path: EDNS options, signatures and unexpected records.
   const message = decodeMessage(query);
   if (!message.ok) return undefined;
   const { edns } = message.value;
@@ -131,20 +131,20 @@ function write(query: Buffer, end: number, out: Buffer, client: Client, answer: 
   out.writeUInt16BE(fits ? answer.authorities : 0, 8);
   out.writeUInt16BE((whole ? answer.additionals : 0) + (edns ? 1 : 0), 10);
   const length = whole ? tail.length : fits ? answer.shortLength : 0;
-  // Most tails are a few dozen octets, where a loop is faster than a call that copies.
+  // Most tails are a few dozen octets long. At that size, a loop is faster than Buffer.copy.
   for (let i = 0; i < length; i++) out[end + i] = tail[i] ?? 0;
   if (!edns) return end + length;
   writeOpt(out, end + length, answer.rcode, client.dnssecOk);
   return end + length + OPT_OCTETS;
 }
 
-/** QR and the rcode; opcode, RD and CD as asked; AA as given; TC, RA and AD off. */
+/** Sets QR, AA and the rcode, keeps the query's opcode, RD and CD, and clears TC, RA and AD. */
 function writeFlags(out: Buffer, code: number, authoritative: boolean): void {
   out[2] = 0x80 | ((out[2] ?? 0) & 0x79) | (authoritative ? 0x04 : 0);
   out[3] = ((out[3] ?? 0) & 0x10) | (code & 0xf);
 }
 
-/** RFC 6891 6.1.2; DO comes back as sent (RFC 3225 3). */
+/** Writes the OPT record (RFC 6891 6.1.2) and echoes the DO bit (RFC 3225 3). */
 function writeOpt(out: Buffer, at: number, code: number, dnssecOk: boolean): void {
   out[at] = 0;
   out.writeUInt16BE(recordType.OPT, at + 1);

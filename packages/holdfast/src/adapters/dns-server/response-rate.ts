@@ -1,7 +1,7 @@
 /** How to handle a UDP response. "truncated" makes a real resolver retry over TCP, where the source address can't be forged. */
 export type RateVerdict = "whole" | "truncated" | "dropped";
 
-/** A power of two. Networks that share a slot share a limit: memory stays the same, whatever addresses are forged. */
+/** Must be a power of two. Networks in the same slot share a limit, so forged addresses can't increase memory use. */
 const SLOTS = 4096;
 
 /**
@@ -31,7 +31,7 @@ export class ResponseRate {
   }
 }
 
-/** FNV-1a of the network's part of the address. */
+/** Hashes the network part of the address with FNV-1a. */
 function slotOf(address: string): number {
   const end = address.lastIndexOf(".");
   let hash = 0x811c9dc5;

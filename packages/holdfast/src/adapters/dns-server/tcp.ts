@@ -55,7 +55,7 @@ function serveConnection(socket: Socket, answer: TcpOptions["answer"], idleMs: n
   socket.on("data", (chunk) => {
     received = received.length === 0 ? chunk : Buffer.concat([received, chunk]);
     const { answers, rest, whole } = answerFrames(received, answer);
-    // Copied, so that a few octets do not hold a large buffer.
+    // Copy the rest, so that a few octets don't keep a large buffer in memory.
     received = Buffer.from(rest);
     if (whole > 0) {
       deadline.refresh();
@@ -66,7 +66,7 @@ function serveConnection(socket: Socket, answer: TcpOptions["answer"], idleMs: n
   });
 }
 
-/** Answers every whole query in `bytes`: two octets of length, then the message (RFC 1035 4.2.2). */
+/** Answers each complete query in `bytes`. Each has a two-octet length prefix (RFC 1035 4.2.2). */
 function answerFrames(bytes: Buffer, answer: TcpOptions["answer"]): { answers: Buffer[]; rest: Buffer; whole: number } {
   const answers: Buffer[] = [];
   const out = Buffer.alloc(2 + outOctets.tcp);

@@ -13,7 +13,7 @@ interface UdpOptions {
   readonly responsesPerSecondMax?: number;
 }
 
-/** Answers that the kernel has not taken yet; more queries are dropped, as a full socket buffer would. */
+/** Maximum number of responses in the send queue. Further queries are dropped. */
 const PENDING_MAX = 512;
 /** A large buffer absorbs bursts while the event loop is busy. net.core.rmem_max caps it. */
 const RECEIVE_BUFFER_OCTETS = 4 * 1024 * 1024;
@@ -28,7 +28,7 @@ export async function serveUdp({
   const socket = createSocket({
     type: "udp4",
     recvBufferSize: RECEIVE_BUFFER_OCTETS,
-    // An answer goes to an address, never to a name: without this, each send would wait for dns.lookup and a next tick.
+    // Responses always go to an IP address. Skip dns.lookup, which would delay each send by a tick.
     lookup: (host, _options, callback) => callback(null, host, 4),
   });
   // Register the listener first, because bind completes synchronously with this lookup.
@@ -37,7 +37,7 @@ export async function serveUdp({
   await listening;
   socket.on("error", onError);
 
-  // A buffer is used again only after PENDING_MAX others, so one that still waits in the socket is never overwritten.
+  // Rotate through PENDING_MAX buffers, so that a queued response is never overwritten.
   const buffers = Array.from({ length: PENDING_MAX }, () => Buffer.allocUnsafeSlow(outOctets.udp));
   let next = 0;
   const rate = new ResponseRate(responsesPerSecondMax);

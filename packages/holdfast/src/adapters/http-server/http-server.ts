@@ -9,12 +9,12 @@ const CONNECTIONS = { total: 64, perClient: 16 };
 const QUIET_MS = 5_000;
 const LOOK_MS = 1_000;
 
-/** Serves what a handler returns, to GET and HEAD. Rejects if the address or port isn't available. */
+/** Serves GET and HEAD requests with a handler. Rejects if the address or port isn't available. */
 export async function serveHttp(options: {
   readonly address: string;
   readonly port: number;
   readonly handle: RequestHandler;
-  /** Called for errors of the handler and of the socket. The server goes on. */
+  /** Called for handler and socket errors. The server keeps running. */
   readonly onError: (error: unknown) => void;
 }): Promise<{ readonly port: number; close(): Promise<void> }> {
   const limit = new ConnectionLimit(CONNECTIONS);
@@ -23,7 +23,7 @@ export async function serveHttp(options: {
     try {
       return handle();
     } catch (error) {
-      // In an event handler, the error would end the process.
+      // An uncaught error in an event handler would crash the process.
       options.onError(error);
       return plain(500, "internal error");
     }

@@ -15,7 +15,7 @@ export function errorOfAnswer(doing: string, status: number, text: string): Clus
 
 function describeRefusal(doing: string, status: number, message: string): string {
   if (status === 401) return "401 Unauthorized: the login has expired, or was revoked";
-  // It names the user, the verb and the object.
+  // The server's message already names the user, the verb and the object.
   if (status === 403 && message.includes("forbidden")) return message;
   return `${doing}: ${message}`;
 }

@@ -20,13 +20,13 @@ export interface ApiRequest {
 export interface ApiAnswer {
   readonly status: number;
   readonly text: string;
-  /** When the server sent it, by its own clock. */
+  /** The response's Date header. */
   readonly date: string | undefined;
 }
 
 /** Timeout for a response. */
 const ANSWER_TIMEOUT_MS = 15_000;
-/** Larger than any page of a list that we ask for. */
+/** Response size limit, well above the size of a list page. */
 const LARGEST_ANSWER_BYTES = 256 * 1024 * 1024;
 
 /** Sends JSON requests to one API server over keep-alive connections. */

@@ -51,7 +51,7 @@ function firstOfEach<T extends { readonly name: string }>(all: readonly T[]): T[
 
 function parseFile(file: string): KubeConfig {
   const config = parse(readFileSync(file, "utf8"), file);
-  // Files that a kubeconfig names are relative to it.
+  // Paths in a kubeconfig are relative to its folder.
   config.makePathsAbsolute(dirname(resolve(file)));
   return config;
 }
@@ -67,7 +67,7 @@ function parse(text: string, name: string): KubeConfig {
   }
 }
 
-/** The cluster that this pod runs in. `containerRoot` is where the pod's volumes appear when that is not `/`, as in the lab. */
+/** Connects to the cluster that this pod runs in. `containerRoot` is the root of the pod's volume mounts, which isn't `/` in the lab. */
 export function connectInCluster(containerRoot: string = process.env["CONTAINER_ROOT"] ?? ""): KubernetesCluster {
   return connect(() => {
     const config = new KubeConfig();

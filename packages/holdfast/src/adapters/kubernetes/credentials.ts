@@ -18,7 +18,7 @@ interface Current {
   readonly readAt: number;
 }
 
-/** A service account's token is replaced long before it expires, so reading it again this often is enough. */
+/** How long credentials are cached. Service account tokens are rotated long before they expire. */
 const FRESH_MS = 30_000;
 
 /**
@@ -81,7 +81,7 @@ export class CredentialSource {
     if (typeof options.auth === "string")
       headers["Authorization"] = `Basic ${Buffer.from(options.auth).toString("base64")}`;
     const agent = previous?.identity === identity ? previous.credentials.agent : agentFor(options, proxyUrl, server);
-    // Requests that are under way keep the old agent's sockets; idle ones close by themselves.
+    // In-flight requests keep the old agent's sockets. Idle sockets close automatically.
     return { credentials: { agent, headers }, identity, readAt: performance.now() };
   }
 }

@@ -90,7 +90,7 @@ function unknownKind(apiVersion: string, kind: string): ClusterError {
   return new ClusterError("unknown-kind", `the server does not know the kind ${kind} of ${apiVersion}`);
 }
 
-/** The core group has a path of its own. */
+/** The core group is served at /api instead of /apis. */
 export function groupPath(apiVersion: string): string {
   return apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
 }

@@ -91,7 +91,7 @@ async function watch(
     }
   } catch (error) {
     signal.throwIfAborted();
-    // A broken connection loses nothing: the next watch goes on from the last version.
+    // A broken connection loses no events, because the next watch resumes from the last version.
     if (!isBrokenStream(error, silence.signal)) throw error;
   } finally {
     clearTimeout(timer);

@@ -290,7 +290,6 @@ describe("logging in", () => {
     mkdirSync(account, { recursive: true });
     writeFileSync(join(account, "token"), "first");
     writeFileSync(join(account, "namespace"), "shop");
-    // The official client wants an authority for https; the scripted server speaks plain http on a port that it takes for that.
     const tokens: string[] = [];
     const cluster = await serve((request, response) => {
       tokens.push(request.headers.authorization ?? "");

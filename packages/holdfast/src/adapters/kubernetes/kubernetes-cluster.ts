@@ -18,7 +18,7 @@ import { listAll } from "./list.ts";
 
 const FIELD_MANAGER = "holdfast";
 
-/** A real API server behind the Cluster port. */
+/** Implements the Cluster port for a real API server. */
 export class KubernetesCluster implements AdministeredCluster {
   readonly #client: ApiClient;
   readonly #discovery: Discovery;
@@ -149,7 +149,7 @@ export class KubernetesCluster implements AdministeredCluster {
     const version = await this.#client.exchange({
       method: "GET",
       path: "/version",
-      doing: "ask for the version",
+      doing: "get the version",
       signal,
     });
     // Reuse the open connection, so that the round trip is short.
@@ -157,11 +157,11 @@ export class KubernetesCluster implements AdministeredCluster {
     const ready = await this.#client.exchange({
       method: "GET",
       path: "/readyz?verbose",
-      doing: "ask for the readiness checks",
+      doing: "get the readiness checks",
       signal,
     });
     const answeredAt = Date.now();
-    if (version.status !== 200) throw errorOfAnswer("ask for the version", version.status, version.text);
+    if (version.status !== 200) throw errorOfAnswer("get the version", version.status, version.text);
     const { gitVersion } = JSON.parse(version.text) as { readonly gitVersion: string };
     return {
       version: gitVersion,
@@ -184,17 +184,18 @@ export class KubernetesCluster implements AdministeredCluster {
         kind: "SelfSubjectAccessReview",
         spec: { resourceAttributes: { verb, group, resource, ...where } },
       },
-      doing: `ask whether you may ${verb} ${kind}`,
+      doing: `check permission to ${verb} ${kind}`,
       signal,
     })) as { readonly status: { readonly allowed: boolean } };
     return review.status.allowed;
   }
 
-  /** Closes all connections. The client can't be used afterwards. */
+  /** Runs the kubeconfig's credential plugin, if it has one. */
   logIn(): Promise<void> {
     return this.#client.logIn();
   }
 
+  /** Closes all connections. The client can't be used afterwards. */
   close(): void {
     this.#client.close();
   }

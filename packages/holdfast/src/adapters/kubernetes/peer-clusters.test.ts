@@ -128,7 +128,7 @@ describe("the voters' clusters", () => {
     const reads = () => seattle.requests.filter((request) => request.includes("/secrets/")).length;
     const refusal = {
       code: "refused",
-      message: `Secret ${namespace}/holdfast-peer-portland: there is no such login yet`,
+      message: `Secret ${namespace}/holdfast-peer-portland: the login doesn't exist yet`,
     };
     for (let times = 0; times < 5; times++)
       await expect(peers.connect(PORTLAND, signal)).rejects.toMatchObject(refusal);
@@ -162,22 +162,22 @@ describe("the voters' clusters", () => {
     const query = { apiVersion: "v1", kind: "ConfigMap", namespace };
     const onChange = (objects: readonly KubernetesObject[]) => seen.push(objects.length);
     const following = cluster.follow(query, onChange, until.signal, ({ code }) => problems.push(code));
-    await vi.waitFor(() => expect(seen).toEqual([1]));
+    await expect.poll(() => seen).toEqual([1]);
 
     portland.token = "second";
     await expect(cluster.get(register)).rejects.toMatchObject({ code: "refused" });
     giveLogin(PORTLAND, portland.kubeconfig);
     vi.advanceTimersByTime(1000);
     expect(await peers.connect(PORTLAND, signal)).toBe(cluster);
-    await vi.waitFor(() => cluster.get(register));
-    await vi.waitFor(() => expect(seen).toEqual([1, 1]));
+    await vi.waitFor(() => cluster.get(register), 15_000);
+    await expect.poll(() => seen).toEqual([1, 1]);
 
     portland.token = "third";
     giveLogin(PORTLAND, portland.kubeconfig);
     vi.advanceTimersByTime(1000);
     for (const socket of portland.connections) socket.destroy();
     // Only the watch triggers the reload.
-    await vi.waitFor(() => expect(seen).toEqual([1, 1, 1]), { timeout: 5000 });
+    await expect.poll(() => seen).toEqual([1, 1, 1]);
     expect(problems).toContain("refused");
     until.abort();
     await following;
@@ -191,7 +191,7 @@ describe("the voters' clusters", () => {
     giveLogin(PORTLAND, boise.kubeconfig);
     vi.advanceTimersByTime(5000);
     expect(await peers.connect(PORTLAND, signal)).toBe(cluster);
-    await vi.waitFor(() => cluster.get(register));
+    await vi.waitFor(() => cluster.get(register), 15_000);
     expect(boise.requests).toContain("GET /api/v1");
   });
 
@@ -201,18 +201,18 @@ describe("the voters' clusters", () => {
     const other = await connected(BOISE);
     const give = new AbortController();
     const asking = ["get", "again"].map(() => hung.get(register, give.signal));
-    await vi.waitFor(() => expect(portland.requests).toEqual(["GET /api/v1"]));
+    await expect.poll(() => portland.requests).toEqual(["GET /api/v1"]);
     await other.get(register);
     give.abort(new Error("enough"));
     for (const asked of asking) await expect(asked).rejects.toThrow("enough");
-    await vi.waitFor(() => expect(portland.connections.size).toBe(0));
+    await expect.poll(() => portland.connections.size).toBe(0);
 
     portland.hangs = false;
     await hung.get(register);
     portland.hangs = true;
     const late = hung.get(register, AbortSignal.timeout(50));
     await expect(late).rejects.toThrow();
-    await vi.waitFor(() => expect(portland.connections.size).toBe(0));
+    await expect.poll(() => portland.connections.size).toBe(0);
   });
 
   it.each(["create", "replace"] as const)(

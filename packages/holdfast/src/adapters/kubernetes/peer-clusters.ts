@@ -48,7 +48,7 @@ interface Login {
 
 /** Minimum interval between reads of a peer's Secret. */
 const READ_AGAIN_MS = 1000;
-/** A peer that doesn't answer is mostly just down. It may also have a new address or certificate, which only a new login has. */
+/** Reload interval for an unresponsive peer. It is usually just down, but its address or certificate may have changed. */
 const READ_AGAIN_WHILE_SILENT_MS = 5000;
 /** Errors that prove that the login works. */
 const ANSWERS: readonly ClusterErrorCode[] = ["conflict", "not-found", "invalid", "unknown-kind"];
@@ -60,7 +60,7 @@ class Peer implements Cluster {
   #login: Login | undefined;
   /** Why there is no login. */
   #problem: Error | undefined;
-  /** How the last request failed, if that may be because of the login. */
+  /** The last failure, if the login may have caused it. */
   #failure: "refused" | "no answer" | undefined;
   #reading: Promise<void> | undefined;
   #readAt = -Infinity;
@@ -163,7 +163,7 @@ class Peer implements Cluster {
   async #read(): Promise<void> {
     try {
       const kubeconfig = kubeconfigIn(await this.#own.get(this.#secret));
-      if (kubeconfig === undefined) throw this.#refusal("there is no such login yet");
+      if (kubeconfig === undefined) throw this.#refusal("the login doesn't exist yet");
       this.#failure = undefined;
       if (kubeconfig === this.#login?.kubeconfig) return;
       const cluster = await connectKubeconfig(kubeconfig);

@@ -6,9 +6,9 @@ import { NAME_IN_EVERY_CLUSTER } from "../../core/contacts/index.ts";
 const ANSWER_MS = 3_000;
 
 /**
- * A name against which the certificate at `server` can be verified. Undefined: the address itself. Existing clusters often lack the address
- * that other sites use, and a new certificate would need a restart of the API server. The certificate must be signed by the
- * cluster's own authority (PEM in base64) in any case.
+ * Returns the name to verify the certificate of `server` against, or undefined to use its address. Existing certificates often lack the
+ * address that other sites use, and replacing them requires an API server restart. Either way, the cluster's own CA (PEM in base64) must have
+ * signed the certificate.
  */
 export async function chooseServerName(
   server: string,
@@ -19,7 +19,7 @@ export async function chooseServerName(
   const host = hostname.replace(/^\[|\]$/g, "");
   const ca = Buffer.from(certificateAuthority, "base64");
   const certificate = await certificateAt({ host, port: Number(port || 443), ca }, signal);
-  // Where this machine can't reach the address (the sites do), the name is the safer choice.
+  // The address may be reachable only from the sites. The name is then the safer choice.
   if (certificate === undefined) return NAME_IN_EVERY_CLUSTER;
   return checkServerIdentity(host, certificate) === undefined ? undefined : NAME_IN_EVERY_CLUSTER;
 }
@@ -30,7 +30,7 @@ interface Address {
   readonly ca: Buffer;
 }
 
-/** Only looks at the certificate: nothing is sent, and its signature is verified. */
+/** Fetches the certificate and verifies its signature, without sending a request. */
 function certificateAt({ host, port, ca }: Address, signal: AbortSignal): Promise<PeerCertificate | undefined> {
   return new Promise((resolve) => {
     const socket = connect({

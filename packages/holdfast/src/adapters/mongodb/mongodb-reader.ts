@@ -9,20 +9,20 @@ import type { MongodbHello, MongodbReader } from "../../ports/index.ts";
 const TIMEOUT_MS = 2000;
 const HEADER_BYTES = 16;
 const OP_MSG = 2013;
-/** After the header: flags (4 bytes) and the kind of the section (1 byte). */
+/** The document follows the header, the flags (4 bytes) and the section kind (1 byte). */
 const DOCUMENT_AT = HEADER_BYTES + 5;
 const ANSWER_BYTES_MAX = 65_536;
 
 /**
- * Sends `hello`, the command that MongoDB answers before a login. A server with `requireTLS` needs TLS, and one in the lab doesn't support it. Its
- * certificate isn't verified, because nothing secret is sent, and nothing is decided by the response.
+ * Sends `hello`, which needs no authentication. Tries TLS first, then plain TCP for servers in the lab. The certificate isn't verified,
+ * because no secrets are sent and no decision depends on the response.
  */
 export const mongodbReader: MongodbReader = {
   async hello(host, port, signal) {
     const limit = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
     const encrypted = connectTls({ host, port, rejectUnauthorized: false });
     return await ask(encrypted, "secureConnect", limit).catch((error: unknown) => {
-      // The server has closed the connection instead of a handshake.
+      // A server without TLS resets the connection during the handshake.
       if ((error as { code?: unknown }).code !== "ECONNRESET") throw error;
       return ask(connect({ host, port }), "connect", limit);
     });

@@ -30,7 +30,7 @@ export interface PackageScope {
   /** The folder of the fleet file. */
   readonly folder: string;
   readonly namespace: string;
-  /** The site's Kubernetes version where the file says it: charts choose API versions by it. */
+  /** The site's Kubernetes version, if the fleet file sets it. Charts use it to choose API versions. */
   readonly kubernetesVersion: string | undefined;
 }
 
@@ -45,7 +45,7 @@ export async function packageObjects(
   if (objects.length > 0) return objects;
   throw new PackageError(
     source.kind === "helm" ? "chart" : "folder",
-    `it has no objects at ${site}, and an apply would delete those that run there`,
+    `it has no objects at ${site}, so applying it would delete the existing ones`,
     {
       hint: "To skip this site, list the others under `sites`. To delete it everywhere, remove the package.",
     },
@@ -90,7 +90,7 @@ export interface Chart {
   readonly chart: readonly string[];
   readonly version?: string | undefined;
   readonly valueFiles?: readonly string[];
-  /** Values that holdfast writes. The chart's schema doesn't check them, because some schemas refer to URLs that a site without the Internet can't read. */
+  /** Values that holdfast generates. They skip schema validation, because some schemas refer to URLs that are unreachable offline. */
   readonly values?: Readonly<Record<string, unknown>>;
 }
 
@@ -154,7 +154,7 @@ function renderedObjects(key: string, text: string): readonly Manifest[] {
   }
 }
 
-/** All manifests of a folder and its subfolders in the order of their paths, or those of a single file. */
+/** Reads the manifests of a single file, or of a folder and its subfolders in path order. */
 async function folderObjects(path: string, name: string): Promise<readonly Manifest[]> {
   const isFolder = (await orRefuse(name, () => stat(path))).isDirectory();
   const files = isFolder ? await manifestFiles(path, name, []) : [{ path, name }];

@@ -234,7 +234,7 @@ describe("loadPackages", () => {
     writeFileSync(join(folder, "portland", "a.yaml"), "# Switched off.\n");
     const source = 'name: x, kind: manifests, folder: "${site}"';
     expect(await failure(`    - { ${source} }\n`)).toMatchObject({
-      message: "x: it has no objects at portland, and an apply would delete those that run there",
+      message: "x: it has no objects at portland, so applying it would delete the existing ones",
     });
     const { fleet } = await loadPackages(parsed(`    - { ${source}, sites: [seattle] }\n`));
     expect(fleet.application.packages[0]?.objects).toMatchObject({ portland: [] });

@@ -46,7 +46,7 @@ function objectsIn(value: unknown, path: Path, refuse: Refuse): readonly Manifes
   if (typeof name !== "string" || name === "")
     return refuse(
       path,
-      `a ${kind} has no metadata.name; holdfast must find its objects again, so generateName can't be used`,
+      `a ${kind} has no metadata.name; holdfast tracks objects by name, so generateName can't be used`,
     );
   const checked = checkPackageObject(value as Manifest);
   if (checked.ok) return [checked.value];

@@ -19,7 +19,7 @@ export type ProgramResult =
 export interface ProgramCall {
   readonly program: string;
   readonly args: readonly string[];
-  /** Its working directory. */
+  /** Working directory. */
   readonly folder: string;
   /** Standard input. */
   readonly input?: string;
@@ -38,24 +38,24 @@ export async function runProgram(call: ProgramCall): Promise<ProgramResult> {
     const ended = await run(call, files);
     if (typeof ended !== "number") return ended;
     if (ended === 0) return { kind: "done", output: await textOf(output) };
-    return { kind: "failed", reason: (await textOf(messages)).trim() || `it ended with exit code ${ended}` };
+    return { kind: "failed", reason: (await textOf(messages)).trim() || `it exited with code ${ended}` };
   } finally {
     await Promise.all(files.map((file) => file.close()));
   }
 }
 
-/** Its exit code, or why it has none. */
+/** Returns the program's exit code, or the reason why there is none. */
 async function run(
   { program, args, folder, timeoutMs = TIMEOUT_MS }: ProgramCall,
   files: readonly FileHandle[],
 ): Promise<number | ProgramResult> {
-  // A process group of its own, so that one signal reaches all of it.
+  // Use a separate process group, so that one signal also reaches the program's children.
   const child = spawn(program, args, { cwd: folder, stdio: files.map(({ fd }) => fd), detached: true });
   const killAll = (): void => {
     try {
       if (child.pid !== undefined) process.kill(-child.pid, "SIGKILL");
     } catch {
-      // All of them have ended.
+      // All processes have already exited.
     }
   };
   let excess: string | undefined;
@@ -66,7 +66,7 @@ async function run(
       excess = `it wrote more than ${OUTPUT_BYTES_MAX / 1e6} MB`;
     if (excess !== undefined) killAll();
   }, WATCH_MS);
-  // The terminal's Ctrl-C doesn't reach another group.
+  // Ctrl-C doesn't reach other process groups.
   const interrupt = (signal: NodeJS.Signals): void => {
     killAll();
     process.kill(process.pid, signal);
@@ -74,7 +74,7 @@ async function run(
   for (const signal of INTERRUPTS) process.once(signal, interrupt);
   try {
     const [code, signal] = (await once(child, "exit")) as [number | null, string | null];
-    return code ?? { kind: "failed", reason: excess ?? `it was ended by ${signal ?? "a signal"}` };
+    return code ?? { kind: "failed", reason: excess ?? `it was killed by ${signal ?? "a signal"}` };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     return code === "ENOENT" ? { kind: "missing" } : { kind: "failed", reason: message };

@@ -14,10 +14,11 @@ const NOT_TRUSTED = /CERT|ISSUER|VERIFY/;
 
 /**
  * Connects to PostgreSQL agents over HTTPS, with a bearer token and one keep-alive connection each. `timeoutMs` limits each whole request, so that a
- * hung agent can't block the controller.
+ * hung agent can't block the controller. After timeouts it grows to four times that value, because a busy agent would otherwise never complete a request.
  */
-export function agentConnector({ timeoutMs = 1000 } = {}): DatabaseConnector & { close(): void } {
+export function agentConnector({ timeoutMs: shortestMs = 1000 } = {}): DatabaseConnector & { close(): void } {
   const connections = new Agent({ keepAlive: true, maxSockets: 4 });
+  const timeouts = new Map<string, number>();
   return {
     connect: (agent): DatabaseControl => ({
       state: (signal) => ask(agent, "GET", "/v1/state", undefined, signal),
@@ -41,17 +42,21 @@ export function agentConnector({ timeoutMs = 1000 } = {}): DatabaseConnector & {
         "content-length": String(Buffer.byteLength(body)),
       }),
     };
+    const timeoutMs = timeouts.get(name) ?? shortestMs;
     const limit = limited(signal, timeoutMs);
     const verify = { ca: authorities, servername: name };
     const options = { host, port, method, path, headers, ...verify, agent: connections, signal: limit.signal };
     const { status, text } = await exchange(options, body)
       .catch((cause: unknown) => {
         const slow = limit.signal.aborted && !signal.aborted;
+        if (slow) timeouts.set(name, Math.min(2 * timeoutMs, 4 * shortestMs));
         const reason = slow ? `no answer within ${timeoutMs} ms` : reasonOf(cause);
         const failure = new Error(`${doing} failed: ${reason}`, { cause });
         throw NOT_TRUSTED.test(reason) ? Object.assign(failure, { code: "unauthorized" }) : failure;
       })
       .finally(limit.end);
+    // Halves after 70 responses.
+    timeouts.set(name, Math.max(shortestMs, Math.floor(0.99 * timeoutMs)));
     if (status !== 200 && status !== 202) {
       const refusal = new Error(`${doing} was refused with ${status}${whyOf(text)}`);
       throw status === 401 ? Object.assign(refusal, { code: "unauthorized" }) : refusal;

@@ -56,7 +56,7 @@ type Outcome =
   | { readonly kind: "stale"; readonly reason: string }
   | { readonly kind: "failed"; readonly reason: string };
 
-/** Resolves with the whole answer read, so that the connection can be used again. `agent` false: a fresh connection. */
+/** Reads the whole response, so that the connection can be reused. If `agent` is false, uses a new connection. */
 function get(target: ProbeTarget, agent: http.Agent | false, signal: AbortSignal): Promise<Outcome> {
   return new Promise((resolve) => {
     const options: https.RequestOptions = {
@@ -68,7 +68,7 @@ function get(target: ProbeTarget, agent: http.Agent | false, signal: AbortSignal
       ...(target.tls && { rejectUnauthorized: false, servername: isIP(target.name) ? "" : target.name }),
     };
     const request = target.tls ? https.get(options) : http.get(options);
-    // Not the `signal` option: its error would hide whether the connection was a kept one.
+    // Avoid the `signal` option: its error would hide whether the connection was reused.
     const give = () => request.destroy(new Error("given up"));
     signal.addEventListener("abort", give, { once: true });
     if (signal.aborted) give();

@@ -3,7 +3,7 @@ import { checkServerIdentity, connect as connectTls } from "node:tls";
 import { contactProblemOf } from "../../core/contacts/index.ts";
 import type { Contact, ContactProblem, ContactTarget } from "../../core/contacts/index.ts";
 
-/** Opens a connection and closes it again. Nothing is sent but the TLS handshake. */
+/** Opens and closes a connection. Sends no data except the TLS handshake. */
 export async function tryContact(target: ContactTarget, timeoutMs: number): Promise<Contact> {
   const { to, part, host, port } = target;
   const problem = await attempt(target, timeoutMs);
@@ -25,7 +25,7 @@ function attempt({ host, port, tls }: ContactTarget, timeoutMs: number): Promise
             {
               host,
               port,
-              // A name only: RFC 6066 allows no address.
+              // SNI doesn't allow IP addresses (RFC 6066).
               ...(isIP(tls.name) === 0 ? { servername: tls.name } : {}),
               // Without a CA, check only names and dates. The issuer may be one that only browsers trust.
               ...(tls.authority === undefined ? { rejectUnauthorized: false } : { ca: tls.authority }),

@@ -25,7 +25,7 @@ export async function offerRestore(
       );
     if (store.engine !== "postgresql" || created.length < store.sites.length) continue;
     const archives = await archivesOf(found, store.name);
-    // The servers found their data on volumes that were kept.
+    // The servers reused the data on their existing volumes.
     if (archives.some(({ backups }) => backups.some(({ endedAt }) => new Date(endedAt) < began))) continue;
     const [newest] = archives.flatMap(({ earlier = [] }) => earlier).sort((a, b) => b.to.localeCompare(a.to));
     if (newest === undefined) continue;

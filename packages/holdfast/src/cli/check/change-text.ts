@@ -9,7 +9,7 @@ import type { TextStyle } from "./text-style.ts";
 
 const LISTED_MAX = 10;
 
-/** Marks what gets worse with − and what gets better with +. What is the same in both files isn't shown. */
+/** Marks regressions with − and improvements with +. Omits unchanged results. */
 export function changeText({ change }: CheckReport, { colors, columns }: TextStyle): string {
   if (change === undefined) return "";
   const { findings, capabilities, recovery } = change;

@@ -2,8 +2,8 @@ import { isAbsolute, relative, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 
 /**
- * Returns a file's path as a URI, relative to `folder` if the file is below it. Pipelines run `check` at the root of the repository, and readers of
- * the report have the repository elsewhere.
+ * Returns a file's path as a URI, relative to `folder` if the file is below it. Relative paths stay valid in other checkouts of the
+ * repository.
  */
 export function uriOf(file: string, folder: string): string {
   const path = relative(folder, resolve(folder, file));

@@ -23,7 +23,7 @@ beforeAll(async () => {
     // Otherwise esbuild fails if a parent folder has a malformed tsconfig.json.
     tsconfigRaw: {},
   });
-}, 60_000);
+});
 afterAll(() => {
   rmSync(folder, { recursive: true });
 });
@@ -121,7 +121,7 @@ const files: readonly (readonly [what: string, write: (file: string) => void, co
   ],
 ];
 
-describe("holdfast check, given what is no fleet file", { timeout: 60_000 }, () => {
+describe("holdfast check, given what is no fleet file", () => {
   it.each(files)("refuses %s with a code, soon, in little memory", (_, write, code) => {
     const file = join(folder, "hostile.yaml");
     write(file);

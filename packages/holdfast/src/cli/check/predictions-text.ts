@@ -71,7 +71,7 @@ function singlePoints(
   const single = cutSets.flatMap((set) => (set.length === 1 ? set : []));
   if (isNever(cutSets)) return cell("never available, even with no failure", colors.red);
   if (single.length === 0) return cell("nothing", colors.green);
-  // Lists the user's own parts first: they can't add a replica of a provider's service that already has many.
+  // List the user's own parts first, because the user can't add redundancy to a provider's service.
   const [own, others] = [single.filter((id) => !distributed.has(id)), single.filter((id) => distributed.has(id))];
   const names = [
     ...own.map((id) => visible(labels.get(id) ?? id)),

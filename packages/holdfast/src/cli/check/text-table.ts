@@ -42,7 +42,7 @@ function widthsOf(rows: readonly Row[], widthOfCell: (lines: readonly string[]) 
   );
 }
 
-/** Returns the line's words, each with the indent to use when it starts a line. */
+/** Returns the width of each word, including the hanging indent. */
 function narrowest(line: string): number[] {
   const indent = hangingIndent(line).length;
   return line.split(" ").map((word) => indent + widthOf(word));

@@ -66,7 +66,7 @@ describe("holdfast doctor", () => {
     const seattle = places.cluster("seattle");
     seattle.may = ({ kind, verb, name }) => Promise.resolve(kind !== "*" && (verb === "list" || name !== undefined));
     const { out, exitCode } = await examined("text", ["seattle"]);
-    expect(out).not.toContain("your login may not");
+    expect(out).not.toContain("your login lacks permissions");
     expect(exitCode).toBe(0);
   });
 

@@ -43,7 +43,7 @@ function collect(site: string, before: readonly string[]): readonly string[] {
   return [...before, site];
 }
 
-/** A cluster that takes longer must not delay the others. */
+/** Timeout, so that a slow cluster doesn't delay the others. */
 const PATIENCE_MS = 15_000;
 /** An image may have to be pulled first. */
 const POD_MS = 45_000;
@@ -66,7 +66,7 @@ async function tryContacts(
   try {
     const cluster = await place.connect();
     const inside = await tryFromInside(place, observed, cluster, authorities, AbortSignal.timeout(POD_MS));
-    // The pod has no logins. A running controller has them, and reports those that are refused.
+    // The test pod has no credentials, so use the login failures that the controller reports.
     const status = await readStoredStatus(cluster, AbortSignal.timeout(ANSWER_MS));
     return {
       ...inside,

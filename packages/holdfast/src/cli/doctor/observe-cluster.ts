@@ -59,7 +59,7 @@ async function observeObjects(
   const secrets = [fleet.application.namespace, SYSTEM_NAMESPACE].map(async (namespace) => {
     if (pullSecret === undefined) return [];
     const found = await cluster.get({ apiVersion: "v1", kind: "Secret", namespace, name: pullSecret }, signal);
-    // Only the existence of the Secret matters, so its content isn't read.
+    // Only the existence of the Secret matters, so its content is discarded.
     return found === undefined ? [] : [{ metadata: { name: pullSecret, namespace } }];
   });
   const known = (await Promise.all(lists)).filter(([, objects]) => objects !== undefined);
@@ -128,7 +128,7 @@ async function deniedRequests(
   return (await Promise.all(denied)).flat();
 }
 
-/** The rendered deployer role grants access by object name, so a question about the whole kind would be answered with no. */
+/** The deployer role grants access by object name, so an access review for the whole kind would be denied. */
 async function mayAll(
   cluster: AdministeredCluster,
   request: AccessRequest,

@@ -16,7 +16,7 @@ import type { Place } from "../site-clusters.ts";
 
 const LOOK_AGAIN_MS = 250;
 const ADDRESS_MS = 10_000;
-/** A namespace that an interrupted run left is removed by the next one. */
+/** Age at which a namespace left by an interrupted run is deleted. */
 const LEFT_OVER_MS = 600_000;
 
 interface ContactPod extends KubernetesObject {
@@ -31,8 +31,8 @@ interface ContactPod extends KubernetesObject {
 type InsideView = Required<Pick<ObservedCluster, "contacts">> & Pick<ObservedCluster, "givesAddresses">;
 
 /**
- * Runs a short-lived pod that tries every connection from this site to the others, and creates a Service if only that can show whether the cluster gives
- * addresses. Rejects if the pod can't run.
+ * Runs a short-lived pod that tests each connection from this site to the others. If needed, also creates a Service to test address
+ * allocation. Rejects if the pod can't run.
  */
 export async function tryFromInside(
   { name, fleet }: Place,

@@ -13,7 +13,7 @@ Every store has backups, and none is kept at the site where it was taken.
 
 Why
   A backup at the same site is lost together with the data. A replica isn't a backup, because it
-  also copies wrong deletions.
+  also copies accidental deletions.
 
 Wrong
   targets: [portland]

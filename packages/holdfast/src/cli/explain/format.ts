@@ -61,7 +61,7 @@ export function formatList(topics: readonly Topic[], { colors, columns }: Style)
     const [severity, text] = topic.kind === "problem" ? ["error", topic.meaning] : [topic.severity, topic.asks];
     return `  ${topic.id.padEnd(width)}  ${severity.padEnd(7)}  ${text}`;
   };
-  // Shown below the text if there is room.
+  // Align continuation lines with the description if there is room.
   const indent = " ".repeat(columns < width + 13 + ROOM ? 6 : width + 13);
   const of = (kind: Topic["kind"]) =>
     topics.filter((topic) => topic.kind === kind).flatMap((topic) => wrapLine(line(topic), columns, indent));

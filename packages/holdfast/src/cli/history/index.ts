@@ -34,7 +34,7 @@ export const register: Register = (command, terminal) => {
     });
 };
 
-/** The newest first. */
+/** Merges the sites' revisions, newest first. */
 function merge(
   kept: readonly { readonly name: string; readonly revisions: readonly Revision[] }[],
 ): readonly FleetRevision[] {

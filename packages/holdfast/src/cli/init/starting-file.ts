@@ -74,7 +74,7 @@ application:
         paths: [/]
 stores:
   - name: data
-    engine: postgresql # or mongodb
+    engine: postgresql # or documentdb, for MongoDB's API
     personalData: true # personal data never leaves the premises
     database: app
     owner: app

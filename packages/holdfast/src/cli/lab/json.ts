@@ -1,4 +1,4 @@
-/** Formats JSON for programs that people can read, too. */
+/** Formats a value as indented JSON. */
 export function json(value: unknown): string {
   return `${JSON.stringify(value, undefined, 2)}\n`;
 }

@@ -39,7 +39,7 @@ export const register: Register = (command, terminal) => {
     });
 };
 
-/** The command's logic, without printing. */
+/** Runs the command and returns its report. */
 export async function rebuild(
   { fleet, places }: FleetPlaces,
   store: PostgresqlStore,

@@ -22,9 +22,9 @@ beforeEach(async () => {
   await places.says("portland", { role: "fenced", term: 6, position: "0/6000" });
 });
 
-async function rebuildFor(to: string, acceptDataLoss = true) {
+async function rebuildFor(to: string, acceptDataLoss = true, timeout = 60_000) {
   const store = places.fleet.stores[0] as PostgresqlStore;
-  return rebuild(places, store, { to, acceptDataLoss, timeout: 400, reason: "two clusters burned" }, (line) =>
+  return rebuild(places, store, { to, acceptDataLoss, timeout, reason: "two clusters burned" }, (line) =>
     told.push(line),
   );
 }
@@ -104,7 +104,7 @@ describe("holdfast rebuild-register", () => {
 
   it("takes every voter, or changes nothing", async () => {
     places.cluster("boise").reachable = false;
-    expect(await rebuildFor("portland")).toMatchObject({
+    expect(await rebuildFor("portland", true, 400)).toMatchObject({
       state: "refused",
       message: expect.stringContaining("but boise doesn't"),
     });
@@ -113,7 +113,7 @@ describe("holdfast rebuild-register", () => {
 
   it("says so when the site has not become primary in time, also when it was primary in an older term", async () => {
     await places.says("portland", { role: "primary", term: 6 });
-    expect(await rebuildFor("portland")).toMatchObject({
+    expect(await rebuildFor("portland", true, 400)).toMatchObject({
       state: "failed",
       message: expect.stringContaining("portland isn't primary yet"),
     });

@@ -15,9 +15,9 @@ export interface Changes {
   readonly added: readonly string[];
   readonly changed: readonly string[];
   readonly removed: readonly string[];
-  /** Files to change or remove whose content is neither from the last run nor from this one. */
+  /** Files to change or remove that were edited by hand. */
   readonly edited: readonly string[];
-  /** Existing files in the place of rendered ones that the record doesn't list. */
+  /** Files that would be overwritten but aren't in the record. */
   readonly unrecorded: readonly string[];
   /** Files in a family's folder that aren't rendered. They are never changed. */
   readonly foreign: readonly string[];
@@ -34,7 +34,7 @@ export function isUpToDate({ added, changed, removed, unrecorded, foreign }: Cha
  */
 export class OutputFolder {
   readonly #path: string;
-  /** Fills a new folder elsewhere and renames it, so that it appears complete. */
+  /** A new folder is staged and then renamed, so that it appears atomically. */
   readonly #isNew: boolean;
   readonly #staging: string;
   readonly #owned: RenderRecord;
@@ -71,7 +71,7 @@ export class OutputFolder {
     }
   }
 
-  /** Reads the current files. Throws if a symbolic link leads out of the folder. */
+  /** Reads a file's current state. Throws if its path contains a symbolic link. */
   present(path: string): FileState | undefined {
     if (!this.#isNew) this.#links.check(path);
     const content = this.#isNew ? undefined : readIfThere(join(this.#path, path));

@@ -44,7 +44,7 @@ export function report(changes: Changes, sites: readonly SiteName[], options: Re
   if (!check) warnOfForeign(changes, terminal);
 }
 
-/** Prints the diff as Git does on a terminal, and as JSON with file names for programs. */
+/** Prints the diff in Git's format, or as JSON with file names. */
 export function reportDiff(diff: string, changes: Changes, { out, format }: Reported, terminal: Terminal): void {
   if (format === "json") {
     terminal.out(`${JSON.stringify({ out, upToDate: isUpToDate(changes), ...changes, diff }, null, 2)}\n`);

@@ -1,14 +1,14 @@
 import { structuredPatch } from "diff";
 import type { Colors } from "picocolors/types";
 
-/** One side of a change: absent where there is no file. */
+/** A file before or after a change. */
 export interface FileState {
   readonly content: string;
   readonly executable: boolean;
 }
 
 /** Maximum number of changed lines. Finding a shortest diff with more takes too long, so the whole file is shown as replaced. */
-const EDITS_MAX = 5_000;
+const EDITS_MAX = 2_000;
 const CONTEXT_LINES = 3;
 
 /** Returns the change in Git's format, for `git apply`; empty if there is none. */

@@ -1,6 +1,6 @@
 import { HoldfastError } from "../../base/index.ts";
 
-/** Translates errors of the file system. */
+/** Converts file system errors to problems. */
 export function writable<T>(out: string, act: () => T): T {
   try {
     return act();

@@ -61,7 +61,7 @@ export const register: Register = (command, terminal) => {
 
 function parseTime(text: string): string {
   const time = new Date(text);
-  // Without a zone, the time would be read in the time zone of this machine, which is rarely that of the log it was copied from.
+  // Require a time zone, because this machine's often differs from that of the log that the time was copied from.
   if (Number.isNaN(time.getTime()) || !/(?:Z|[+-]\d\d:?\d\d)$/.test(text))
     throw new InvalidArgumentError("Expected a time with its zone, for example 2026-12-18T14:59:59Z.");
   return time.toISOString();

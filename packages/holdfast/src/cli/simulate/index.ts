@@ -24,7 +24,7 @@ interface Options {
 /** Large enough that requesting the next chunk costs little, and small enough to show progress. */
 const CHUNK_RUNS = 50;
 
-/** More processes would only take turns, and each costs memory and a second to start. */
+/** More processes would only compete for CPU, and each costs memory and a second of startup time. */
 const JOBS_PER_PROCESSOR = 4;
 
 /** Starts the command with `startSiteOf`, which simulates a site: the production store reconciler, or a broken one in tests. */

@@ -48,7 +48,7 @@ export async function simulateInChildren(count: number, task: Task, { chunks, on
         next();
       });
       child.once("error", reject);
-      child.once("exit", (code) => reject(new Error(`a simulation process ended with exit code ${String(code)}`)));
+      child.once("exit", (code) => reject(new Error(`a simulation process exited with code ${String(code)}`)));
     });
   const children = Array.from({ length: count }, () => startChild(task));
   const forget = endTogether(children);
@@ -63,8 +63,8 @@ export async function simulateInChildren(count: number, task: Task, { chunks, on
 const ENDS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 /**
- * A busy child handles neither signals nor the end of its parent until its chunk is done. It has nothing to clean up, so it is killed. Then the
- * parent ends as the signal would have ended it.
+ * Kills the children when the parent receives a signal, then re-raises it. A busy child would otherwise keep running until its chunk is done.
+ * It has nothing to clean up.
  */
 function endTogether(children: readonly ChildProcess[]): () => void {
   const end = (signal: NodeJS.Signals): void => {

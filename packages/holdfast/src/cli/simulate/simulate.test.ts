@@ -62,33 +62,27 @@ describe("holdfast simulate", () => {
     ]);
   });
 
-  it.runIf(process.platform === "linux")(
-    "ends its children with itself, in the middle of what they do",
-    async () => {
-      const main = fileURLToPath(new URL("../main.ts", import.meta.url));
-      const loaders = ["--import", "tsx", "--import", "./scripts/text-imports.mjs"];
-      const argv = [...loaders, main, "simulate", file, "--runs", "1000000", "--jobs", "2", "--intensity", "50"];
-      const parent = spawn(process.execPath, argv, { stdio: "ignore" });
-      const ended = new Promise((resolve) => parent.once("exit", (_, signal) => resolve(signal)));
-      const children = () => {
-        const { pid = 0 } = parent;
-        return readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8")
-          .split(" ")
-          .filter((word) => Number(word) > 1);
-      };
-      const alive = (pid: string) =>
-        existsSync(`/proc/${pid}`) && !/^State:\tZ/m.test(readFileSync(`/proc/${pid}/status`, "utf8"));
-      while (children().length < 2) await sleep(20);
-      const started = children();
-      // Into the middle of their first chunk.
-      await sleep(2_000);
-      parent.kill("SIGINT");
-      expect(await ended).toBe("SIGINT");
-      await sleep(200);
-      expect(started.filter(alive)).toEqual([]);
-    },
-    60_000,
-  );
+  it.runIf(process.platform === "linux")("ends its children with itself, in the middle of what they do", async () => {
+    const main = fileURLToPath(new URL("../../../bin/holdfast.js", import.meta.url));
+    const argv = [main, "simulate", file, "--runs", "1000000", "--jobs", "2", "--intensity", "50"];
+    const parent = spawn(process.execPath, argv, { stdio: "ignore" });
+    const ended = new Promise((resolve) => parent.once("exit", (_, signal) => resolve(signal)));
+    const children = () => {
+      const { pid = 0 } = parent;
+      return readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8")
+        .split(" ")
+        .filter((word) => Number(word) > 1);
+    };
+    const alive = (pid: string) =>
+      existsSync(`/proc/${pid}`) && !/^State:\tZ/m.test(readFileSync(`/proc/${pid}/status`, "utf8"));
+    while (children().length < 2) await sleep(20);
+    const started = children();
+    // Into the middle of their first chunk.
+    await sleep(2_000);
+    parent.kill("SIGINT");
+    expect(await ended).toBe("SIGINT");
+    await expect.poll(() => started.filter(alive), { timeout: 3_000 }).toEqual([]);
+  });
 
   it("shows what happened in a run that fails, and the command that replays it", async () => {
     const { out, exitCode } = await simulate(everybodyPrimary, "--runs", "20", "--seed", "a b");
@@ -141,4 +135,9 @@ it("light abort controllers do what Node's do, in the same order", () => {
   restore();
   expect(light).toEqual(expected);
   expect(new AbortController().signal).toBeInstanceOf(AbortSignal);
+});
+
+it("serves no stale read if a primary gives up its lease and the response is lost", async () => {
+  const replay = ["--seed", "1", "--from", "1230", "--runs", "1", "--intensity", "3", "--jobs", "1"];
+  expect(await runCaptured(["simulate", file, ...replay])).toMatchObject({ exitCode: 0 });
 });

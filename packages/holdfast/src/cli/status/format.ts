@@ -20,10 +20,7 @@ interface Style {
   readonly now: Date;
 }
 
-/**
- * Prints `holdfast status`: for each store whether it accepts writes, and its replicas; then what each site reports about the others and answers to
- * DNS.
- */
+/** Formats `holdfast status`: each store's writability and replicas, then each site's health verdicts and DNS answers. */
 export function formatSummary(
   { fleet, sites, stores, replicaSets, backups = [] }: FleetSummary & { readonly backups?: readonly BackupLine[] },
   { outColors: c, columns }: Pick<Terminal, "outColors" | "columns">,
@@ -53,12 +50,20 @@ const LABEL = 11;
 
 function storeBlock(store: StoreSummary, { c, width, now }: Style): readonly string[] {
   const line = (label: string, text: string) => `  ${c.dim(label.padEnd(width))}  ${text}`;
-  const { change, leaseMs, aloneSince, switchover, syncStandbys, reason } = store;
+  const { change, leaseMs, extendedTtlMs, aloneSince, switchover, syncStandbys, reason } = store;
   return [
     `${c.bold(store.name)}: ${writableText(store, c)}`,
     line("primary", primaryText(store, c)),
     line("in sync", syncStandbys.length === 0 ? c.yellow("no standby") : syncStandbys.join(", ")),
     ...(leaseMs === undefined || leaseMs > 0 ? [] : [line("lease", c.red("expired"))]),
+    ...(extendedTtlMs === undefined
+      ? []
+      : [
+          line(
+            "lease",
+            c.yellow(`extended to ${extendedTtlMs / 1000} s after late renewals, so a failover takes longer`),
+          ),
+        ]),
     ...(aloneSince === undefined
       ? []
       : [line("alone", c.yellow(`no standby since ${aloneSince}: new commits are on one site only`))]),

@@ -90,7 +90,7 @@ describe("holdfast status", () => {
     const change = { kind: "failover", from: "seattle", reason, at: "2026-01-01T00:04:57.000Z" } as const;
     await places.says("portland", { ...leads, primary: "portland", term: 6, change });
     places.passes("seattle", 12_000);
-    expect(await shown()).toContain("seattle      was primary in term 5, according to its last report 12 s ago\n");
+    expect(await shown()).toMatch(/seattle +was primary in term 5, according to its last report 1\d s ago\n/);
     const { stores } = JSON.parse(await shown("json")) as FleetSummary;
     expect(stores[0]?.sites.map(({ site, role }) => [site, role])).toEqual([
       ["seattle", "unknown"],

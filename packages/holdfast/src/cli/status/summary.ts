@@ -17,9 +17,9 @@ export interface ReplicaSetSummary {
   readonly name: string;
   /** Whether there is a primary, and enough members to acknowledge a write with `w: majority`. */
   readonly writable: boolean;
-  /** Votes of the members that run, and those that a primary needs. */
+  /** Votes of the running members, and the number needed to elect a primary. */
   readonly votes: { readonly present: number; readonly needed: number; readonly all: number };
-  /** Voting members with data that are up to date or close, and those that must have a write. */
+  /** Voting data members that are in sync or nearly so, and the number that must acknowledge a write. */
   readonly copies: { readonly present: number; readonly needed: number };
   readonly members: readonly MemberSummary[];
 }
@@ -28,7 +28,7 @@ export interface MemberSummary {
   readonly site: string;
   readonly host: string;
   readonly role: "data" | "arbiter";
-  /** According to the fleet file. */
+  /** Votes as configured in the fleet file. */
   readonly votes: number;
   /** `unknown`: the controller of its site doesn't report. */
   readonly state: ReplicaSetMember["state"] | "unknown";
@@ -40,26 +40,26 @@ export interface SiteSummary {
   readonly role: "site" | "witness";
   /** Whether its controller reported within the last 30 s. */
   readonly responds: boolean;
-  /** The reason if it didn't. */
+  /** Why there is no recent report. */
   readonly problem?: string;
-  /** Time of the controller's last report, if that is older. */
+  /** Time of the controller's last report, if it is stale. */
   readonly silence?: Silence;
   /** This site's verdict on each site. */
   readonly verdicts: Readonly<Record<string, string>>;
-  /** Addresses that it answers to DNS queries, by name. */
+  /** Addresses in its DNS answers, by name. */
   readonly answers: Readonly<Record<string, readonly string[]>>;
   /** Its connections to the other voters. */
   readonly voters: Readonly<Record<string, VoterContact>>;
 }
 
-/** State of a site's own database, and of others as it sees them. */
+/** Status fields that are specific to the reporting site. */
 const OF_ONE_SITE = ["role", "lag", "position", "streaming", "setAside", "certificate"] as const;
 
 /** Reported by the site with the newest state. Sites that no longer report are used only if no other does. */
 export interface StoreSummary extends Omit<StoreStatus, (typeof OF_ONE_SITE)[number] | "reason"> {
   /** Whether the primary's own site reports that it acknowledges commits. */
   readonly writable: boolean;
-  /** Reason of the primary's site if its state isn't normal. */
+  /** The problem that the primary's site reports, if any. */
   readonly reason: string;
   readonly sites: readonly StoreAtSite[];
   /** Sites of the store that have never reported, or don't respond. */
@@ -82,7 +82,7 @@ export interface StoreAtSite {
   readonly setAside?: readonly string[];
   readonly certificate?: NonNullable<StoreStatus["certificate"]>;
   readonly reason: string;
-  /** The site's last report; it has been silent since then. */
+  /** Set if the site has stopped reporting. */
   readonly silence?: Silence;
 }
 
@@ -102,7 +102,7 @@ export function summarize(
 /** Empty if no member runs, as in a lab without `mongod`. */
 function summarizeReplicaSet({ name }: MongodbStore, answers: readonly SiteAnswer[]): readonly ReplicaSetSummary[] {
   const members = answers.flatMap(({ place, status, silence }) => {
-    // In a lab, members have another address for each site.
+    // In a lab, each site uses different addresses for the members.
     const store = place.fleet.stores.find((each) => each.name === name);
     const here = store?.engine === "mongodb" ? placedMongodbMembers(place.fleet, store) : [];
     const reports = silence ? [] : (status?.replicaSetMembers ?? []);

@@ -1,7 +1,7 @@
-/** A command line of holdfast in a page, without the program's name. */
+/** A holdfast command line from the documentation, without the program's name. */
 export interface CommandLine {
   readonly words: readonly string[];
-  /** In a sentence instead of a code block. */
+  /** True if it appears in prose instead of a code block. */
   readonly isMention: boolean;
 }
 
@@ -23,7 +23,7 @@ export function commandLines(markdown: string): readonly CommandLine[] {
 export function yamlBlocks(markdown: string): readonly string[] {
   return [...markdown.matchAll(CODE_BLOCK)]
     .filter(([, , language]) => language === "yaml")
-    .map(([, , , text = ""]) => text);
+    .flatMap(([, , , text = ""]) => text.split(/^---\n/m));
 }
 
 /** In a console's transcript only lines with a prompt are commands. */

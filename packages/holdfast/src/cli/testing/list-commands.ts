@@ -2,7 +2,7 @@ import { Command } from "commander";
 import { commands } from "../commands.ts";
 import { capture } from "./run-captured.ts";
 
-/** Every command and subcommand that does something, as in `lab up`, with the formats that it can print. */
+/** Lists all runnable commands and subcommands, such as `lab up`, with their output formats. */
 export async function listCommands(): Promise<readonly [name: string, formats: readonly string[]][]> {
   const found = await Promise.all(
     commands.map(async ({ name, load }) => {

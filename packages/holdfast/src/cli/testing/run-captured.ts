@@ -10,7 +10,7 @@ export interface Captured {
 
 interface CaptureOptions {
   readonly color?: boolean;
-  /** As if it went to a terminal of that width. */
+  /** Simulates a terminal of this width. */
   readonly columns?: number;
 }
 

@@ -18,7 +18,7 @@ const file = new URL("../../../../../examples/ratings/holdfast.yaml", import.met
 const { fleet, document } = unwrap(parseFleetDocument(readFileSync(file, "utf8"), "holdfast.yaml"));
 export const now = new Date("2026-01-01T00:05:00.000Z");
 
-/** The clusters of examples/ratings in memory, with controllers that say what a test tells them to. */
+/** In-memory clusters for examples/ratings, with fake controllers that tests can script. */
 export class SimulatedPlaces implements FleetPlaces {
   readonly fleet = fleet;
   readonly document = document;
@@ -91,7 +91,7 @@ export class SimulatedPlaces implements FleetPlaces {
     return (await this.#asked(site))?.answer;
   }
 
-  /** The site's controller answers whatever it is asked, one answer after the other. */
+  /** Waits for a request to the site's controller, then writes the given responses in order. */
   async controllerAnswers(site: string, ...answers: readonly Omit<StoreAnswer, "id" | "at">[]): Promise<void> {
     let id: string | undefined;
     while (id === undefined) {

@@ -12,11 +12,11 @@ export interface Call {
   readonly path: string;
   /** For messages: "push to team/holdfast-controller". */
   readonly action: string;
-  /** The rights that it needs, for example `repository:team/web:pull,push`. */
+  /** Required scopes, for example `repository:team/web:pull,push`. */
   readonly scopes: readonly string[];
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Uint8Array;
-  /** Expected statuses, for example 404 for "is it there?". Any other is an error. */
+  /** Expected statuses, for example 404 for an existence check. Any other is an error. */
   readonly accept: readonly number[];
 }
 
@@ -82,7 +82,7 @@ export class RegistryClient {
 
   async #send(call: Call, authorization: string | undefined): Promise<Answer> {
     const url = new URL(call.path, this.#origin);
-    // An upload may go to another host, which must not see the log-in.
+    // An upload may go to another host, which must not receive the credentials.
     const trusted = url.host === new URL(this.#origin).host;
     return this.#request(url, {
       method: call.method,

@@ -22,7 +22,7 @@ interface Entry {
   readonly password?: string;
 }
 
-/** Reads the log-in for a registry from Docker's configuration, or from the credential helper that it names. */
+/** Reads a registry's credentials from Docker's configuration or credential helper. */
 export async function credentialsFor(host: string): Promise<Credentials | undefined> {
   const file = join(process.env["DOCKER_CONFIG"] ?? join(homedir(), ".docker"), "config.json");
   const config = await readConfig(file);
@@ -76,10 +76,10 @@ async function askHelper(name: string, host: string): Promise<Credentials | unde
         : { kind: "password", username: Username, password: Secret };
     }
     if (/credentials not found/i.test(out + err)) return undefined;
-    throw new Error(`it ended with exit code ${code ?? "none"}`);
+    throw new Error(`it exited with code ${code ?? "none"}`);
   } catch (cause) {
-    // Not the helper's output, which may hold the password.
-    const reason = cause instanceof SyntaxError ? "its answer isn't JSON" : (cause as Error).message;
+    // Omit the helper's output, which may contain the password.
+    const reason = cause instanceof SyntaxError ? "its output isn't JSON" : (cause as Error).message;
     throw new HoldfastError(
       [
         {

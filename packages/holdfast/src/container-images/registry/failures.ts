@@ -28,7 +28,7 @@ export function connectionProblem(host: string, error: unknown): Problem {
   };
 }
 
-/** undici wraps what happened once or twice, and a host with several addresses fails with several errors. */
+/** Returns the root cause. undici nests errors, and a host with several addresses produces one error for each. */
 function causeOf(error: unknown): { readonly code?: string | undefined; readonly message: string } {
   let deepest = error as NodeJS.ErrnoException;
   for (let depth = 0; depth < 5; depth++) {
@@ -47,13 +47,13 @@ export function isTransient(error: unknown): boolean {
 
 interface Refusal {
   readonly host: string;
-  /** What was being done, for example "push to team/holdfast-controller". */
+  /** The failed operation, for example "push to team/holdfast-controller". */
   readonly action: string;
   readonly status: number;
   readonly body: string;
 }
 
-/** Turns a registry's refusal into a problem that says what to do. */
+/** Converts a registry's error response to a problem with a next step. */
 export function refusalProblem({ host, action, status, body }: Refusal): Problem {
   const said = registryMessage(body);
   const answer = `${host} refused to ${action}: ${status}${said === undefined ? "" : ` ${said}`}`;

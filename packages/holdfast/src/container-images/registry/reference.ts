@@ -12,7 +12,7 @@ export interface Reference {
 const SYNTAX =
   /^(?<path>[a-z0-9]+(?:(?:\.|_{1,2}|-+|\/)[a-z0-9]+)*)(?::(?<tag>\w[\w.-]{0,127}))?(?:@(?<digest>sha256:[0-9a-f]{64}))?$/;
 
-/** As Docker reads names: `node:24` is `docker.io/library/node:24`. A digest wins over a tag. */
+/** Parses a reference like Docker: `node:24` is `docker.io/library/node:24`. A digest takes precedence over a tag. */
 export function parseReference(text: string): Reference {
   const [first = "", ...rest] = text.split("/");
   const hasHost = rest.length > 0 && (/[.:]/.test(first) || first === "localhost");

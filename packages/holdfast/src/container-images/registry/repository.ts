@@ -10,7 +10,7 @@ const MANIFESTS = [
   "application/vnd.docker.distribution.manifest.v2+json",
 ].join(", ");
 
-/** One repository of a registry, by the calls of https://github.com/opencontainers/distribution-spec */
+/** Client for one repository of a registry: https://github.com/opencontainers/distribution-spec */
 export class Repository {
   readonly name: string;
   readonly #client: RegistryClient;

@@ -10,9 +10,9 @@ export class FakeRegistry {
   readonly blobs = new Map<string, Uint8Array>();
   readonly manifests = new Map<string, Uint8Array>();
   readonly #server: Server = createServer((request, response) => void this.#answer(request, response));
-  /** How many uploads break off in the middle. */
+  /** Number of uploads to interrupt. */
   interruptions = 0;
-  /** "user:password", and what it may do. */
+  /** Credentials, as "user:password". */
   account = "";
   readonly scopesAsked: string[] = [];
 

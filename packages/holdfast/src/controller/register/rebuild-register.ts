@@ -2,9 +2,9 @@ import { newest, evaluateRead } from "../../core/quorum/index.ts";
 import type { VoteResponse, Ballot, Reading, Register, VoteRequest } from "../../core/quorum/index.ts";
 import type { SiteName } from "../../core/spec/index.ts";
 import type { PeerClusters } from "../../ports/index.ts";
-import { VoterClient } from "./voter-client.ts";
+import { isOutdated, VoterClient } from "./voter-client.ts";
 
-/** Distance from the highest known ballot. Controllers that keep retrying in the meantime don't get that far. */
+/** Margin above the highest known ballot, so that retrying controllers can't overtake the rebuild. */
 const LEAP = 1000;
 /** Controllers recreate lost objects at the same time, which can interrupt an attempt once per voter. */
 const ATTEMPTS = 5;
@@ -85,8 +85,9 @@ async function askEvery<T>(
   const answers = new Map<string, VoteResponse<T>>();
   for (const [index, outcome] of outcomes.entries()) {
     const voter = clients[index]?.name ?? "";
-    if (outcome.status === "rejected") return { kind: "silent", voter, reason: (outcome.reason as Error).message };
-    if (!outcome.value.granted) return { kind: "refused", voter, reason: CHANGED };
+    if (outcome.status === "rejected" && !isOutdated(outcome.reason))
+      return { kind: "silent", voter, reason: (outcome.reason as Error).message };
+    if (outcome.status === "rejected" || !outcome.value.granted) return { kind: "refused", voter, reason: CHANGED };
     answers.set(voter, outcome.value);
   }
   return { kind: "answered", answers };

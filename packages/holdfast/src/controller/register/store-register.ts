@@ -36,6 +36,8 @@ export interface RegisterOptions {
   readonly store: string;
   /** How long to wait for a voter's response. Increases up to four times this value while no majority responds in time. */
   readonly timeoutMs: number;
+  /** Overrides the timeout if it returns a longer one. */
+  readonly extendedTimeoutMs?: () => number;
 }
 
 export type ChangeOutcome<T> =
@@ -60,7 +62,7 @@ export class StoreRegister<T> {
   #owned: PreparedBallot<T> | undefined;
   #highest = 0;
   #timeoutMs: number;
-  /** Separate, and reset by the first successful read: a standby reads rarely, and a long timeout would delay its takeover. */
+  /** Reads have their own timeout, reset by the first success. A standby reads rarely, and a long timeout would delay its takeover. */
   #readTimeoutMs: number;
   #last: Promise<unknown> = Promise.resolve();
   /** Errors that voters returned. Timeouts are not included. */
@@ -233,7 +235,8 @@ export class StoreRegister<T> {
     const allAnswered = new AbortController();
     const stop = () => late.abort();
     signal.addEventListener("abort", stop, { once: true });
-    const silence = this.#ports.clock.sleep(timeoutMs, allAnswered.signal).then(() => {
+    const waitMs = Math.max(timeoutMs, this.#options.extendedTimeoutMs?.() ?? 0);
+    const silence = this.#ports.clock.sleep(waitMs, allAnswered.signal).then(() => {
       signal.removeEventListener("abort", stop);
       late.abort();
       return undefined;

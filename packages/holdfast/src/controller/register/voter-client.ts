@@ -24,7 +24,7 @@ export class VoterClient<T> {
   readonly #findProblem: (value: T) => string | undefined;
   #last: Promise<unknown> = Promise.resolve();
 
-  /** `findProblem` returns why a value can't be valid. A voter with such a value doesn't vote until an operator deletes its object. */
+  /** `findProblem` validates values. A voter with an invalid value doesn't vote until an operator deletes its object. */
   constructor(
     name: SiteName,
     store: string,
@@ -66,7 +66,7 @@ export class VoterClient<T> {
       const doubt = state.accepted && this.#findProblem(state.accepted.register.value);
       if (doubt !== undefined)
         throw new Error(
-          `the register at ${this.name} was tampered with: ${doubt}. Delete it, and the voters fill it again`,
+          `the register at ${this.name} was tampered with: ${doubt}. Delete it, and the other voters restore it`,
         );
       const id = idOf(object);
       const { granted, state: next } = vote(state, request);
@@ -93,7 +93,7 @@ export class VoterClient<T> {
     const reference = registerReference(this.#store);
     const object = await cluster.get(reference, signal);
     if (object && !this.#hasRolledBack(object)) return object;
-    // Someone restored a backup, so this voter has forgotten newer promises. Start with an empty object: its vote doesn't count until a majority of
+    // The voter was restored from a backup and has lost newer promises. Start with an empty object: its vote doesn't count until a majority of
     // the other voters readmits it.
     if (object) await cluster.delete(reference, signal);
     signal.throwIfAborted();
@@ -123,6 +123,7 @@ export class VoterClient<T> {
   }
 }
 
-function isOutdated(error: unknown): boolean {
+/** True if another writer has changed or deleted the voter's object. */
+export function isOutdated(error: unknown): boolean {
   return error instanceof ClusterError && (error.code === "conflict" || error.code === "not-found");
 }

@@ -51,12 +51,12 @@ export class AgentClient implements DatabaseControl {
     try {
       return await request(await this.#connect(signal));
     } catch (error) {
-      // Connect again and read the Secret again next time, because the pod or its Secret may have been replaced.
+      // Keep the credentials after other errors, because the API server may be down while the lease is still being renewed.
+      if ((error as { code?: unknown }).code !== "unauthorized") throw error;
       this.#agent = undefined;
+      if (!hadToken) throw error;
       // The token or the authority was renewed. Without the second attempt, the database would count as unreachable and lose its endpoints for a moment.
-      if (hadToken && (error as { code?: unknown }).code === "unauthorized")
-        return await request(await this.#connect(signal));
-      throw error;
+      return await request(await this.#connect(signal));
     }
   }
 

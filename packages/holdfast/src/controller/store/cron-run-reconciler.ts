@@ -31,6 +31,8 @@ export class CronRunReconciler {
   readonly #ports: { readonly clock: Clock; readonly cluster: Cluster; readonly log: Log };
   /** Suspended runs, by UID, with the time when they were first seen. */
   #waiting: ReadonlyMap<string, { readonly job: KubernetesObject; readonly since: Instant }> = new Map();
+  /** A lease looks renewed when it is first read, so only later changes count. */
+  #leaseKnownAt: Instant | undefined;
 
   constructor(
     namespace: string,
@@ -69,14 +71,17 @@ export class CronRunReconciler {
     const { cluster, clock, log } = this.#ports;
     for (const { job, since } of this.#waiting.values()) {
       const reference = referenceTo(job);
+      const now = clock.now();
       const { writable, remotePrimary, requestContext } = this.#view;
       if (writable) {
         const { name, namespace } = job.metadata;
         const metadata = { name, ...(namespace !== undefined && { namespace }) };
         await cluster.apply({ apiVersion: "batch/v1", kind: "Job", metadata, spec: { suspend: false } }, signal);
         log.info(`starting the job ${name}: the primary of ${this.#store} is here`);
-      } else if (remotePrimary !== undefined && requestContext.unchangedMs < elapsedMs(since, clock.now())) {
-        await cluster.delete(reference, signal);
+      } else if (remotePrimary !== undefined) {
+        this.#leaseKnownAt ??= now;
+        const watchedMs = Math.min(elapsedMs(since, now), elapsedMs(this.#leaseKnownAt, now));
+        if (requestContext.unchangedMs < watchedMs) await cluster.delete(reference, signal);
       }
     }
     return this.#waiting.size === 0 ? REST_MS : LOOK_MS;

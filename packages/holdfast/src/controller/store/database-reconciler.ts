@@ -24,7 +24,7 @@ export class DatabaseReconciler {
   #asked = 0;
   #newest = 0;
   #outstanding = 0;
-  #error = "it has not been looked at yet";
+  #error = "it hasn't been contacted yet";
 
   constructor(
     fleet: Pick<ControlledFleet, "sites">,
@@ -55,12 +55,12 @@ export class DatabaseReconciler {
   }
 
   get isAsDesired(): boolean {
-    const apply = this.#role;
+    const desired = this.#role;
     const state = this.#state;
-    if (!apply || !state || state.role !== apply.role || state.term !== apply.term) return false;
+    if (!desired || !state || state.role !== desired.role || state.term !== desired.term) return false;
     // An election waits for the final WAL position of the fenced server.
-    if (apply.role === "fenced") return state.position !== undefined;
-    return apply.role === "standby" || sameNames(state.syncStandbys, apply.syncStandbys);
+    if (desired.role === "fenced") return state.position !== undefined;
+    return desired.role === "standby" || sameNames(state.syncStandbys, desired.syncStandbys);
   }
 
   async observe(signal: AbortSignal): Promise<DatabaseState | undefined> {
@@ -72,14 +72,14 @@ export class DatabaseReconciler {
    * Ensures that the database has the desired role, and that its state is at most `paceMs` old. `until`: when the lease expires, on this controller's
    * clock. For a primary, every call sends the new expiry, because the agent fences the database when the old one passes.
    */
-  async order(order: DesiredRole, until: Instant | undefined, paceMs: number, signal: AbortSignal): Promise<void> {
+  async reconcile(role: DesiredRole, until: Instant | undefined, paceMs: number, signal: AbortSignal): Promise<void> {
     const { clock } = this.#ports;
-    this.#role = order;
-    const desired = this.#toDesiredDatabase(order);
+    this.#role = role;
+    const desired = this.#toDesiredDatabase(role);
     const text = JSON.stringify(desired);
     const fresh = this.#sent?.text !== text;
     const age = elapsedMs(this.#sent?.at ?? instant(-Infinity), clock.now());
-    const repeats = order.role === "primary" ? age > 0 : !this.isAsDesired && age >= REPEAT_MS;
+    const repeats = role.role === "primary" ? age > 0 : !this.isAsDesired && age >= REPEAT_MS;
     if (fresh || repeats) await this.#send(desired, text, until, fresh, signal);
     else if (elapsedMs(this.#seenAt, clock.now()) >= paceMs) await this.observe(signal);
   }
@@ -102,9 +102,9 @@ export class DatabaseReconciler {
       log.info("setting the role of the database", { store: this.#store.name, role, term, waitsFor });
     }
     const at = clock.now();
-    const order = { ...desired, ...(writable && { writable }) };
+    const request = { ...desired, ...(writable && { writable }) };
     await this.#ask(
-      () => database.desire(order, signal),
+      () => database.desire(request, signal),
       signal,
       () => (this.#sent = { text, at }),
     );

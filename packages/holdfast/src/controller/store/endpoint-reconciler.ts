@@ -10,6 +10,7 @@ import type { ErrorLog } from "../error-log.ts";
 export interface WriteTarget {
   readonly lease: Lease | undefined;
   readonly writable: boolean;
+  readonly inheritsLease: boolean;
 }
 
 /** The target of the application's writes at this site. */
@@ -82,12 +83,17 @@ export class EndpointReconciler {
     return REST_MS;
   }
 
-  /** Returns 0 if the slice points to this site's own server: it has lost its lease, so clients must not read from it as if it were primary. */
+  /** Call this while the other replica leads, so that the next wait starts from zero. */
+  forget(): void {
+    this.#choosingSince = undefined;
+  }
+
+  /** Returns 0 if the slice points to this site's own server and that has lost its lease: clients must not read from it as if it were primary. */
   #untilEmptiedMs(podAddress: string | undefined): number {
     const now = this.#ports.clock.now();
     this.#choosingSince ??= now;
-    const isElsewhere = this.#current !== undefined && this.#current !== podAddress;
-    return isElsewhere ? Math.max(0, CHOOSING_MS - elapsedMs(this.#choosingSince, now)) : 0;
+    const mayWait = this.#current !== undefined && (this.#current !== podAddress || this.#place.inheritsLease);
+    return mayWait ? Math.max(0, CHOOSING_MS - elapsedMs(this.#choosingSince, now)) : 0;
   }
 
   /** Returns undefined while no site may write. Clients then get an immediate error instead of a connection to an old primary. */

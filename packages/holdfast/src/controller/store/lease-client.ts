@@ -37,6 +37,8 @@ export class LeaseClient {
   /** Random ID of this controller process. */
   readonly #nonce: string;
   #proposals = 0;
+  /** When a change last found a lease that another process had written. */
+  #otherWriterAt = instant(-Infinity);
   readAt: Instant | undefined;
   /** When a majority of the voters was last known to be reachable, from this site or from the primary's. */
   #majoritySeenAt: Instant;
@@ -50,16 +52,22 @@ export class LeaseClient {
     this.#nonce = Math.floor(ports.random.next() * 2 ** 40).toString(36);
     const proposer = `${settings.self}/${this.#nonce}`;
     const findProblem = (lease: Lease) => this.#findProblem(lease);
-    this.#register = new StoreRegister({ proposer, voters, store, timeoutMs: settings.ttlMs / 4, findProblem }, ports);
+    const timeoutMs = settings.ttlMs / 4;
+    // Extend the request timeout along with the lease, or a busy machine gains nothing. Each canceled request costs a new TLS handshake.
+    const extendedTimeoutMs = () => (this.view.lease?.ttlMs ?? 0) / 4;
+    this.#register = new StoreRegister({ proposer, voters, store, timeoutMs, extendedTimeoutMs, findProblem }, ports);
     this.#majoritySeenAt = ports.clock.now();
   }
 
   get heldUntil(): Instant | undefined {
-    return this.heldSince === undefined ? undefined : instant(this.heldSince + this.#holdMs);
+    const { lease } = this.view;
+    if (this.heldSince === undefined || lease === undefined) return undefined;
+    // A change whose response was lost may have shortened the lease. The database must not get that revision with the old expiry.
+    return instant(this.heldSince + Math.min(this.#holdMs, withCurrentTtl(this.#options.settings, lease).holdMs));
   }
 
   holds(now: Instant): boolean {
-    return this.heldSince !== undefined && elapsedMs(this.heldSince, now) < this.#holdMs;
+    return now < (this.heldUntil ?? -Infinity);
   }
 
   /**
@@ -75,7 +83,7 @@ export class LeaseClient {
     );
   }
 
-  /** Takes a lease that this site's own voter has accepted. Returns true if all voters must be read now. */
+  /** Records a lease that this site's own voter has accepted. Returns true if all voters must be read now. */
   observe(lease: Lease): boolean {
     if (this.#findProblem(lease) !== undefined) return false;
     const now = this.#ports.clock.now();
@@ -85,6 +93,9 @@ export class LeaseClient {
       this.#majoritySeenAt = now;
       // Another site renews its lease, so a majority is reachable. Clear the error of an earlier read here, because this site won't read again.
       if (this.view.unchangedForMs(now) === 0) this.registerError = "";
+    } else if (this.heldSince === undefined && this.view.unchangedForMs(now) === 0) {
+      // This site's other replica wrote a new value, so a majority has accepted the previous one.
+      this.#majoritySeenAt = now;
     }
     if (known === "read") this.readAt = undefined;
     return known === "read";
@@ -93,7 +104,7 @@ export class LeaseClient {
   async read(now: Instant, signal: AbortSignal) {
     this.readAt = now;
     const reading = await this.#register.read(signal);
-    this.view.read(reading, now);
+    this.view.read(reading, this.#ports.clock.now());
     if (reading.kind !== "unknown") this.#recordMajority(now);
     if (reading.kind === "unknown") this.registerError = reading.reason;
     return reading;
@@ -110,13 +121,30 @@ export class LeaseClient {
   }
 
   async change(transition: Transition, signal: AbortSignal): Promise<ChangeOutcome<Lease>> {
+    // A successor doesn't wait for a lease that was given up. So stop using it now, because the response may be lost.
+    if (transition.kind === "abdicate") this.#holdMs = 0;
     const outcome = await this.#register.change((current) => {
-      const next = current && this.#options.rules.applyTransition(current, transition, this.#options.settings);
+      const next =
+        current &&
+        this.#options.rules.applyTransition(
+          current,
+          this.#allowForOtherWriter(current, transition),
+          this.#options.settings,
+        );
       return next && { ...next, stamp: `${this.#nonce}.${(this.#proposals += 1)}` };
     }, signal);
     this.#applyOutcome(outcome);
     if (outcome.kind === "changed") this.#logTransition(transition, outcome.value);
     return outcome;
+  }
+
+  /** If the site's other controller renews the lease, too, it may give the database a later expiry than this one does. */
+  #allowForOtherWriter(current: Lease, transition: Transition): Transition {
+    const now = this.#ports.clock.now();
+    if (!current.stamp?.startsWith(`${this.#nonce}.`)) this.#otherWriterAt = now;
+    if (transition.kind !== "abdicate") return transition;
+    const { ttlMs } = withCurrentTtl(this.#options.settings, current);
+    return elapsedMs(this.#otherWriterAt, now) < ttlMs ? { ...transition, awaitsExpiry: true } : transition;
   }
 
   #applyOutcome(outcome: ChangeOutcome<Lease>): void {
@@ -126,7 +154,7 @@ export class LeaseClient {
     }
     const { kind, value, began } = outcome;
     this.#recordMajority(began);
-    this.view.decided(value, began);
+    this.view.decided(value, this.#ports.clock.now());
     // Only a change renews the lease. If the change was declined, the lease looks unchanged to other sites, and they may take over.
     if (kind === "changed" && isServing(value, this.#options.settings.self)) {
       this.heldSince = began;

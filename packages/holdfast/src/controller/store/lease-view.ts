@@ -31,7 +31,10 @@ export class LeaseView {
     return age ? elapsedMs(age.unchangedSince, now) : Infinity;
   }
 
-  /** Records a lease that was decided by a request which started at `at`. Returns true if it is new. */
+  /**
+   * Records a decided lease, and returns true if it is new. `at` is when the response arrived: a slow request can return a renewal that began after the
+   * request did, and counting from an earlier time would allow a takeover while that renewal is valid.
+   */
   decided(lease: Lease, at: Instant): boolean {
     this.#recordNewest(lease, at);
     const known = this.#decided;
@@ -44,7 +47,7 @@ export class LeaseView {
     return true;
   }
 
-  /** Records the result of a read that started at `at`. Returns true if it contains a new decided lease. */
+  /** Records the result of a read that arrived at `at`. Returns true if it contains a new decided lease. */
   read(reading: Reading<Lease>, at: Instant): boolean {
     if (reading.kind === "decided") return this.decided(reading.register.value, at);
     if (reading.kind === "undecided") this.#observe(reading.register.value, at);

@@ -115,6 +115,8 @@ export class RequestReconciler {
     }
     if (!lease) return LOOK_MS;
     if (!trying) {
+      // The previous leader's change may not have reached this replica yet.
+      if (this.#waitedMs(request) < 2 * this.#settings.ttlMs) return LOOK_MS;
       const message =
         "the controller restarted before the result was known. Check `holdfast status`, and try again if needed";
       return this.#end(open, { kind: "failed", message }, signal);
@@ -136,16 +138,21 @@ export class RequestReconciler {
       else if (again.kind !== "wait") return this.#end(open, again, signal);
     }
     if (elapsedMs(trying.since, this.#ports.clock.now()) < GIVE_UP_MS) return LOOK_MS;
-    const reason = this.#target.requestContext.registerError || "others change it all the time";
-    const message = `the register could not be changed (${reason}); look at \`holdfast status\` before you ask again`;
+    const reason = this.#target.requestContext.registerError || "too many concurrent changes";
+    const message = `the register could not be changed (${reason}); check \`holdfast status\` before you retry`;
     return this.#end(open, { kind: "failed", message }, signal);
   }
 
   #consider(request: StoreRequest): ReturnType<typeof evaluateRequest> {
-    const { clock } = this.#ports;
-    if (this.#waiting?.id !== request.id) this.#waiting = { id: request.id, since: clock.now() };
-    const context = { ...this.#target.requestContext, waitedMs: elapsedMs(this.#waiting.since, clock.now()) };
-    return evaluateRequest(request, context, this.#settings, this.#objectives, clock.wallTime());
+    const context = { ...this.#target.requestContext, waitedMs: this.#waitedMs(request) };
+    return evaluateRequest(request, context, this.#settings, this.#objectives, this.#ports.clock.wallTime());
+  }
+
+  /** Returns the time since this process first handled the request. */
+  #waitedMs({ id }: StoreRequest): number {
+    const now = this.#ports.clock.now();
+    if (this.#waiting?.id !== id) this.#waiting = { id, since: now };
+    return elapsedMs(this.#waiting.since, now);
   }
 
   async #end(open: OpenRequest, { kind: state, message, loss }: RequestResult, signal: AbortSignal): Promise<number> {

@@ -101,8 +101,11 @@ export class StoreLoops {
       name: `updating the endpoints of ${this.#store.store.name}`,
       retryMs: RETRY_MS,
       notifier: this.#endpointsChanged,
-      reconcile: async (until) =>
-        this.#podIsKnown && leading.isLeader ? this.#endpoints.reconcile(this.#agent.podAddress, until) : IDLE_MS,
+      reconcile: async (until) => {
+        if (this.#podIsKnown && leading.isLeader) return await this.#endpoints.reconcile(this.#agent.podAddress, until);
+        this.#endpoints.forget();
+        return IDLE_MS;
+      },
     };
     const onPod = (address: string | undefined) => {
       this.#podIsKnown = true;

@@ -2,13 +2,16 @@ import type { StoreStatus } from "../../api-contract/index.ts";
 import { elapsedMs, instant } from "../../base/index.ts";
 import type { Instant } from "../../base/index.ts";
 import {
+  versionOf,
   withCurrentTtl,
   candidatesOf,
   failoverRules,
   failoverSettings,
   firstLease,
+  isDownWithoutStandby,
   isSteppingDown,
   takeoverDelayMs,
+  recordExpiry,
   recordRenewal,
   initialPrimaryMemory,
 } from "../../core/failover/index.ts";
@@ -63,8 +66,10 @@ export class StoreReconciler {
   readonly #onChange: () => void;
   readonly #rules: FailoverRules;
   #memory: PrimaryMemory | undefined;
-  /** When the last renewal started that has reached the database. */
+  /** Start time of the last renewal that reached the database. */
   #inEffectSince: Instant | undefined;
+  /** When this replica last acted as leader, and on which version of the lease. */
+  #led: { readonly at: Instant; readonly version: string } | undefined;
   #place = "";
   #status: StoreStatus;
 
@@ -114,6 +119,13 @@ export class StoreReconciler {
     return this.#database.state?.role === "primary" && this.#leases.holds(this.#ports.clock.now());
   }
 
+  /** True if this site's database may be writable under a lease that the previous controller renewed. */
+  get inheritsLease(): boolean {
+    const { lease } = this;
+    if (this.#leases.heldSince !== undefined || (lease && !isServing(lease, this.#settings.self))) return false;
+    return (this.#database.state?.role ?? "primary") === "primary";
+  }
+
   get isIsolated(): boolean {
     return this.#leases.isIsolated;
   }
@@ -122,7 +134,7 @@ export class StoreReconciler {
   get remotePrimary(): SiteName | undefined {
     const { lease } = this.#leases.view;
     if (!lease || lease.phase !== "serving" || lease.primary === this.#settings.self) return undefined;
-    // Without the extension for a primary without standbys, because users shouldn't wait that long.
+    // Ignore the extension for a primary without standbys, because users shouldn't wait that long.
     const ttlMs = lease.ttlMs ?? this.#settings.ttlMs;
     return this.#leases.view.unchangedForMs(this.#ports.clock.now()) < ttlMs ? lease.primary : undefined;
   }
@@ -160,6 +172,7 @@ export class StoreReconciler {
   }
 
   async #reconcile(signal: AbortSignal): Promise<number> {
+    const wasLeader = this.#leading.isLeader;
     try {
       if (this.#needsRead()) await this.#read(signal);
       const lease = this.#leases.view.lease;
@@ -172,6 +185,7 @@ export class StoreReconciler {
         ? await this.#reconcileAsPrimary(lease, signal)
         : await this.#reconcileAsStandby(lease, signal);
     } finally {
+      if (wasLeader) this.#led = this.lease && { at: this.#ports.clock.now(), version: versionOf(this.lease) };
       this.#updateStatus();
     }
   }
@@ -187,7 +201,9 @@ export class StoreReconciler {
     const isStill =
       lease.phase === "electing" ||
       this.#leases.view.unchangedForMs(now) >= Math.min(ttlMs / 2, this.#overdueMs(lease));
-    return isStill && elapsedMs(this.#leases.readAt, now) >= renewMs / 2;
+    // Renewals in this site's own voter don't show that the others are reachable again. Only a read clears the error.
+    const hasError = isServing(lease, self) && this.#leases.registerError !== "";
+    return (isStill || hasError) && elapsedMs(this.#leases.readAt, now) >= renewMs / 2;
   }
 
   async #read(signal: AbortSignal): Promise<void> {
@@ -225,10 +241,20 @@ export class StoreReconciler {
     if (elapsedMs(this.#database.seenAt, clock.now()) >= STANDBY_LOOK_MS) await this.#database.observe(signal);
     if (!lease) return this.#settings.renewMs;
     const restMs = this.#overdueMs(lease) - this.#leases.view.unchangedForMs(clock.now());
-    if (restMs > 0) return Math.min(restMs, STANDBY_LOOK_MS);
+    if (restMs > 0) return Math.min(restMs, this.#settings.renewMs);
+    if (!this.#couldTakeoverHelp(lease)) return this.#settings.renewMs;
     // #needsRead has just caused a read of all voters, so the lease really wasn't renewed. It isn't just this site's own voter that is stale.
     this.#leading.challenge(`the lease of ${this.store.name} wasn't renewed in time`);
     return this.#settings.renewMs;
+  }
+
+  #couldTakeoverHelp(lease: Lease): boolean {
+    const { self, renewMs } = this.#settings;
+    // The leader lets this lease expire on purpose.
+    if (isServing(lease, self) && isDownWithoutStandby(lease, this.#database.state)) return false;
+    if (this.#led?.version !== versionOf(lease)) return true;
+    // This replica has already tried. It tries again if it can reach a majority, because its successor may have failed too.
+    return this.#leases.registerError === "" && elapsedMs(this.#led.at, this.#ports.clock.now()) >= renewMs;
   }
 
   /** Returns how long the lease may be unchanged before this site's leader counts as failed. */
@@ -244,7 +270,10 @@ export class StoreReconciler {
     const { renewMs, sites, self } = this.#settings;
     const now = clock.now();
     // Fence first: if the lease may have expired, another site may already be primary. Don't wait for the register.
-    if (this.#leases.heldSince !== undefined && !this.#leases.holds(now)) await this.#applyRole(lease, signal);
+    if (this.#leases.heldSince !== undefined && !this.#leases.holds(now)) {
+      await this.#applyRole(lease, signal);
+      this.#memory &&= recordExpiry(this.#memory, this.#database.state);
+    }
     const database = this.#database.state;
     const others = sites.filter((site) => site !== self);
     this.#memory = this.#rules.observePrimary(
@@ -271,7 +300,9 @@ export class StoreReconciler {
     if (outcome?.kind === "changed") this.#recordRenewal();
     // Avoid a tight loop if voters refuse immediately.
     if (outcome && outcome.kind !== "changed") return HURRY_MS;
-    return outcome && next?.kind !== "renew" ? 0 : this.#requeueAfterMs(current);
+    // The lease is meant to expire, so no renewal is due.
+    if (next === undefined) return renewMs;
+    return outcome && next.kind !== "renew" ? 0 : this.#requeueAfterMs(current);
   }
 
   /** Measures how late renewals reach the database. The TTL of the lease adapts to it. */
@@ -298,7 +329,7 @@ export class StoreReconciler {
   async #reconcileAsStandby(lease: Lease, signal: AbortSignal): Promise<number> {
     const { clock } = this.#ports;
     const { renewMs } = this.#settings;
-    this.#memory = undefined;
+    this.#memory = this.#inEffectSince = undefined;
     await this.#applyRole(lease, signal);
     const now = clock.now();
     const watch = this.#leases.view.age;
@@ -319,15 +350,21 @@ export class StoreReconciler {
     const { clock } = this.#ports;
     const { self } = this.#settings;
     const serves = isServing(lease, self);
-    const holds = serves && this.#leases.holds(clock.now());
+    const { heldUntil = instant(-Infinity) } = this.#leases;
+    const until = this.#rules.writableUntil(this.#memory, heldUntil, this.#settings);
+    const holds = serves && clock.now() < until;
     // The previous controller may have renewed the lease. Leave the database writable: the agent knows the expiry and fences it in time.
     if (serves && this.#leases.heldSince === undefined && this.#isWritableBy(lease)) {
       await this.#database.observe(signal);
       return;
     }
-    const until = holds ? this.#leases.heldUntil : undefined;
     const pace = serves || lease.phase === "electing" ? 0 : STANDBY_LOOK_MS;
-    await this.#database.order(this.#rules.desiredRole(lease, self, holds), until, pace, signal);
+    await this.#database.reconcile(
+      this.#rules.desiredRole(lease, self, holds),
+      holds ? until : undefined,
+      pace,
+      signal,
+    );
   }
 
   #isWritableBy(lease: Lease): boolean {
@@ -354,6 +391,7 @@ export class StoreReconciler {
       name: this.store.name,
       self: this.#settings.self,
       lease: this.#leases.view.lease,
+      ttlMs: this.#settings.ttlMs,
       leaseMs: restMs && Math.round(restMs),
       registerError: this.#leases.registerError,
       database: this.#database,

@@ -8,15 +8,25 @@ export interface StatusSources {
   readonly name: string;
   readonly self: SiteName;
   readonly lease: Lease | undefined;
-  /** Remaining time of this site's own lease. Undefined after a start until this controller has renewed it: the one before may have. */
+  /** Remaining time of this site's lease. Undefined until this process first renews it, because its predecessor may have renewed it. */
   readonly leaseMs: number | undefined;
+  /** TTL from the fleet file. */
+  readonly ttlMs: number;
   /** Why the register can't be read or changed; empty if it can. */
   readonly registerError: string;
   readonly database: { readonly state: DatabaseState | undefined; readonly error: string };
 }
 
 /** Describes a store as seen by this site, for `holdfast status`, other commands and the lab. */
-export function describeStatus({ name, self, lease, leaseMs, registerError, database }: StatusSources): StoreStatus {
+export function describeStatus({
+  name,
+  self,
+  lease,
+  leaseMs,
+  ttlMs,
+  registerError,
+  database,
+}: StatusSources): StoreStatus {
   const { state } = database;
   const lag = (state?.replicas ?? []).flatMap(({ name: site, lagBytes }) =>
     lagBytes === undefined ? [] : [[site, lagBytes] as const],
@@ -41,6 +51,7 @@ export function describeStatus({ name, self, lease, leaseMs, registerError, data
       since: lease.change.at,
       ...(leads && { durability: durabilityOf(lease) }),
       ...(leads && leaseMs !== undefined && { leaseMs }),
+      ...(lease.ttlMs !== undefined && lease.ttlMs > ttlMs && { extendedTtlMs: lease.ttlMs }),
       ...(leads && lease.aloneSince !== undefined && { aloneSince: lease.aloneSince }),
       ...(lease.switchover && { switchover: { to: lease.switchover.to, reason: lease.switchover.reason } }),
     }),

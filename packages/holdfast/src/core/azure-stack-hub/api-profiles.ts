@@ -39,7 +39,7 @@ const versions: Readonly<Record<ApiProfile, Readonly<Record<Provider, string>>>>
 
 /** Returns the `apiVersion` for a resource on a Hub with this profile. The Hub rejects newer ones. */
 export function hubApiVersion(profile: ApiProfile, type: HubResourceType): string {
-  // Locks have a version of their own in both profiles.
+  // Locks have their own API version in both profiles.
   if (type === "Microsoft.Authorization/locks") return "2016-09-01";
   return versions[profile][type.slice(0, type.indexOf("/")) as Provider];
 }

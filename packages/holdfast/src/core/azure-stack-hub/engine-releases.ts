@@ -5,7 +5,7 @@ export interface EngineRelease {
   readonly kubernetesVersions: readonly string[];
   /** The only base image from the Hub's marketplace that it supports. */
   readonly baseImage: { readonly name: string; readonly version: string };
-  /** Name of the image's system in the API model: `aks-ubuntu-22.04`. */
+  /** Name of the image's operating system in the API model: `aks-ubuntu-22.04`. */
   readonly distro: string;
   /** Microsoft supports the last three releases, n-2. */
   readonly supported: boolean;
@@ -14,8 +14,8 @@ export interface EngineRelease {
 }
 
 /**
- * Returns the data of a release. For a release newer than this table, uses the latest known one, so that users can install security fixes before
- * holdfast knows them. Undefined for older releases that aren't in the table.
+ * Returns the data of a release. For a release newer than this table, uses the latest known one, so that users can
+ * install security fixes without waiting for a holdfast release. Undefined for older releases that aren't in the table.
  */
 export function engineReleaseOf(version: string): EngineRelease | undefined {
   const known = engineReleases.find((release) => release.version === version);

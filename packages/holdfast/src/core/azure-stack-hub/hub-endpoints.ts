@@ -11,7 +11,7 @@ interface HubEndpoints {
   readonly adminManagement: string;
   readonly vaultDnsSuffix: string;
   readonly storageSuffix: string;
-  /** A setting of AKS Engine, which adds the region in front. */
+  /** DNS suffix of VMs. AKS Engine prepends the region. */
   readonly vmDnsSuffix: string;
 }
 

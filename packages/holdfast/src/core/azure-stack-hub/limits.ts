@@ -4,7 +4,7 @@ import type { Quotas } from "../spec/index.ts";
 export const hubLimits = {
   /** Masters and workers of all clusters of a subscription. azure-stack-docs azure-stack-kubernetes-aks-engine-known-issues.md */
   nodesPerSubscription: 50,
-  /** Frontend addresses of the basic load balancer, so LoadBalancer services of a cluster. Azure/aks-engine docs/topics/azure-stack.md */
+  /** Frontends of the basic load balancer, one per LoadBalancer service. Azure/aks-engine docs/topics/azure-stack.md */
   loadBalancerFrontends: 5,
   /** Internal frontends of a whole Hub. azure-stack-docs standard-load-balancer-considerations.md */
   internalFrontendsPerHub: 119,
@@ -12,14 +12,14 @@ export const hubLimits = {
   faultDomains: 3,
   /** Consecutive free addresses: 5 masters, 10 in reserve, 1 internal load balancer. kubernetes-aks-engine-custom-vnet.md */
   controlPlaneAddresses: 16,
-  /** From the first of them to the API server's internal address. aks-engine-azurestack pkg/api/common/const.go, DefaultInternalLbStaticIPOffset */
+  /** Offset of the internal API address in that block. aks-engine-azurestack pkg/api/common/const.go, DefaultInternalLbStaticIPOffset */
   internalApiOffset: 10,
   /** Addresses at the start of a subnet that the Hub assigns to workers first. kubernetes-aks-engine-custom-vnet.md */
   firstAddressesOfSubnet: 24,
-  /** aks-engine-azurestack generate: `The range of valid values are [1, 1023]`; also etcd's. */
+  /** aks-engine-azurestack generate: `The range of valid values are [1, 1023]`. Also applies to etcd disks. */
   diskGiBMax: 1_023,
   dataDisksPerNodeMax: 4,
-  /** With the Azure network plugin. aks-engine-azurestack pkg/api/vlabs/validate.go */
+  /** Minimum size of the address space with the Azure network plugin. aks-engine-azurestack pkg/api/vlabs/validate.go */
   azureCniHostBitsMin: 9,
   gatewaySubnetPrefixMax: 29,
   gatewaySubnetPrefixAdvised: 28,

@@ -14,7 +14,7 @@ interface QuotaPart {
 
 export interface QuotaDemand {
   readonly needed: number;
-  /** Parts other than 0; they add up to `needed`. */
+  /** Non-zero parts, which add up to `needed`. */
   readonly parts: readonly QuotaPart[];
 }
 
@@ -62,7 +62,7 @@ export function hasPrivateApi({ network }: Pick<HubSite, "network">): boolean {
 
 type Parts = Readonly<Record<QuotaName, readonly QuotaPart[]>>;
 
-/** Equal virtual machines of a cluster. */
+/** A group of identical VMs in a cluster. */
 interface Machines {
   readonly what: string;
   readonly count: number;
@@ -152,7 +152,7 @@ function etcdGiB({ cluster: { controlPlane } }: HubSite): number {
 }
 
 function volumesOf(store: Store, site: string): readonly QuotaPart[] {
-  // Managed disks have whole GiB.
+  // Managed disks are sized in whole GiB.
   const sizeGiB = Math.ceil(quantityBytes(store.storage.size) / 2 ** 30);
   const volumes = (count: number, eachGiB: number, of: string): QuotaPart => ({
     what: `${counted(count, "volume")} of ${eachGiB} GiB for ${of}`,

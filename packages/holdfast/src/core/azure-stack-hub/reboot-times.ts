@@ -10,7 +10,7 @@ export interface RebootTimes {
   readonly timeZone: string;
 }
 
-/** The part of a window that kured uses, and the resulting times. */
+/** How much of a maintenance window kured uses. */
 export type WindowUse = "all" | "part" | "none";
 
 const WEEK: readonly Weekday[] = ["mo", "tu", "we", "th", "fr", "sa", "su"];
@@ -54,7 +54,7 @@ function sharedMinutes(a: RebootTimes, b: RebootTimes): number {
   return days * shared.reduce((sum, minutes) => sum + minutes, 0);
 }
 
-/** Minutes of a day in which the times are open, including both ends. */
+/** Minutes of a day in which reboots may start, including both ends. */
 function dayMinutes({ startMinute, endMinute }: RebootTimes): readonly (readonly [number, number])[] {
   return startMinute <= endMinute
     ? [[startMinute, endMinute]]

@@ -24,7 +24,7 @@ type Row = readonly [
   networkInterfacesMax: number,
 ];
 
-/** MicrosoftDocs/azure-stack-docs azure-stack/user/azure-stack-vm-sizes.md (03/2022). Those with standard disks only. */
+/** MicrosoftDocs/azure-stack-docs azure-stack/user/azure-stack-vm-sizes.md (03/2022). Sizes without premium disks. */
 const standard: readonly Row[] = [
   ["Basic_A0", 1, 0.75, 1, 2],
   ["Basic_A1", 1, 1.75, 2, 2],
@@ -117,7 +117,7 @@ const premium: readonly Row[] = [
   ["Standard_DS14-8_v2", 8, 112, 64, 8],
 ];
 
-/** The third version of each family, and sizes with fewer cores than their memory would have. */
+/** Matches v3 sizes and constrained-core sizes. */
 const SINCE_2102 = /_v3$|\d-\d/;
 
 export const vmSizes: readonly VmSize[] = [

@@ -12,7 +12,7 @@ export interface CheckedDesign {
   readonly analysis: FaultAnalysis;
 }
 
-/** Improvements and regressions of a change, without what is the same. */
+/** Improvements and regressions caused by a change. */
 export interface DesignChange {
   /** Path of the old file. */
   readonly against: string;
@@ -25,7 +25,7 @@ export interface CapabilityChange {
   readonly capability: Capability;
   readonly availability: Before<number>;
   readonly downtimeMsPerYear: Before<number>;
-  /** As text, because IDs may differ between the files. */
+  /** Uses labels, because IDs may differ between the files. */
   readonly cutSets: {
     readonly appeared: readonly (readonly string[])[];
     readonly gone: readonly (readonly string[])[];
@@ -75,7 +75,7 @@ function compareCapability(capability: Capability, before: FaultAnalysis, after:
   const [old, now] = [before, after].map((analysis) =>
     analysis.capabilities.find((one) => one.capability === capability),
   );
-  // Larger sets than the other side was analysed for would look like a change.
+  // Compare only up to the order that both analyses cover. Larger sets would look like a change.
   const order = Math.min(old?.cutSetOrder ?? 0, now?.cutSetOrder ?? 0);
   const sets = (one: typeof old) => (one?.cutSets ?? []).filter((set) => set.length <= order);
   const change: CapabilityChange = {

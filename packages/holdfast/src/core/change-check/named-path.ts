@@ -1,6 +1,6 @@
 /**
  * Converts `sites[1].network` to `sites[orlando].network`, to find the same place in another version of the file, where the order may differ. Items
- * without a name keep their number.
+ * without a name keep their index.
  */
 export function namedPath(path: string, data: unknown): string {
   let value: unknown = data;

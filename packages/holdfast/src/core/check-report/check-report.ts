@@ -15,7 +15,7 @@ export interface CheckReport {
   readonly change?: DesignChange;
 }
 
-/** Findings that count, without the suppressed ones. */
+/** Returns the findings that aren't suppressed. */
 export function openFindings({ findings }: Pick<CheckReport, "findings">): readonly Finding[] {
   return findings.filter(({ suppressed }) => suppressed === undefined);
 }

@@ -79,5 +79,5 @@ describe("any edit of an example", () => {
       { numRuns: 100 },
     );
     expect(rendered).toBeGreaterThan(10);
-  }, 60_000);
+  });
 });

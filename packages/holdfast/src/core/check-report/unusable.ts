@@ -7,7 +7,7 @@ export interface UnusableFile {
   readonly problems: readonly Problem[];
 }
 
-/** Returns `at holdfast.yaml:3:7 kind`, as far as it is known. */
+/** Returns `at holdfast.yaml:3:7 kind`, omitting unknown parts. */
 export function placeOf({ at, path }: Problem): string | undefined {
   if (at === undefined) return undefined;
   return `${at.file}:${at.line}:${at.column}${path === undefined ? "" : ` ${path}`}`;

@@ -7,7 +7,7 @@ import type {
   Shortage,
 } from "../fault-analysis/index.ts";
 
-/** Wording of predictions, shared by all formats for people. */
+/** Wording of predictions, shared by all human-readable formats. */
 export const capabilityNames: Readonly<Record<Capability, string>> = {
   "serve-reads": "serve reads",
   "serve-writes": "serve writes",

@@ -18,7 +18,7 @@ export interface ObservedCluster {
   readonly version: string;
   /** Failing readiness checks of the API server. */
   readonly failing: readonly string[];
-  /** Difference to the clock of the machine that runs the command. */
+  /** Offset from the clock of the machine that runs the command. */
   readonly clock: { readonly offsetMs: number; readonly errorMs: number };
   /** Permissions that `apply` needs but the caller lacks, for example `patch Deployment in ratings`. */
   readonly denied: readonly string[];

@@ -115,7 +115,9 @@ const cases: readonly Case[] = [
   {
     what: "a login that may not deploy",
     cluster: { denied: ["patch Deployment in ratings"] },
-    findings: ["error apply-permission: your login may not deploy the fleet (missing: patch Deployment in ratings)"],
+    findings: [
+      "error apply-permission: your login lacks permissions to deploy the fleet (missing: patch Deployment in ratings)",
+    ],
   },
   {
     what: "no default storage class",
@@ -213,7 +215,7 @@ const cases: readonly Case[] = [
       addressPools: [{ ...daemonSet("pool"), spec: { addresses: ["10.10.0.0/29", "192.0.2.1-192.0.2.99"] } }],
     }),
     findings: [
-      "error load-balancer-address: the address 10.10.0.12 in the fleet file is in none of the cluster's pools (10.10.0.0/29, 192.0.2.1-192.0.2.99)",
+      "error load-balancer-address: the address 10.10.0.12 in the fleet file isn't in any of the cluster's address pools (10.10.0.0/29, 192.0.2.1-192.0.2.99)",
     ],
   },
   {
@@ -233,7 +235,7 @@ const cases: readonly Case[] = [
   {
     what: "a cluster without cert-manager",
     edits: [CERT_MANAGER],
-    findings: ["error custom-resources: the cluster doesn't know Certificate of cert-manager.io"],
+    findings: ["error custom-resources: the cluster has no CRD for Certificate of cert-manager.io"],
   },
   {
     what: "an issuer that is missing",
@@ -327,7 +329,7 @@ it("proposes no new certificate where the address leads to another server", () =
   const parsed = parsedExample("ratings");
   const { contacts } = contact("kubernetes-api", "certificate-authority", "its certificate isn't signed by …");
   const [finding] = checkClusters(parsed, [healthyCluster(parsed, "seattle", { contacts: contacts ?? [] })]);
-  expect(finding?.hint).toMatch(/^Another server than portland's API server responds at 10.20.0.10:443/);
+  expect(finding?.hint).toMatch(/^A server other than portland's API server responds at 10.20.0.10:443/);
 });
 
 describe("the registry of cluster checks", () => {

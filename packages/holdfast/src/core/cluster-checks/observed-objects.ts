@@ -70,7 +70,7 @@ export interface PersistentVolume extends Manifest {
     readonly storageClassName?: string;
     readonly capacity?: Readonly<Record<string, string>>;
     readonly accessModes?: readonly string[];
-    /** The claim that has the volume, or that it is reserved for. */
+    /** The claim that the volume is bound to or reserved for. */
     readonly claimRef?: { readonly namespace?: string; readonly name?: string };
   };
   readonly status?: { readonly phase?: string };

@@ -4,7 +4,7 @@ import type { StorageClass } from "./observed-objects.ts";
 
 /** A volume claim that Kubernetes creates for a pod of a StatefulSet. */
 export interface WantedClaim {
-  /** Name of the StatefulSet, which is that of the store or of its backups. */
+  /** Name of the StatefulSet that runs the store or its backups. */
   readonly store: string;
   readonly namespace: string;
   readonly name: string;

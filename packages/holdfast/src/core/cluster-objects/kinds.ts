@@ -1,7 +1,7 @@
 import type { Manifest } from "./manifest.ts";
 
 /**
- * All rendered kinds, in the order of applying: dependencies first, and network policies before workloads. Only these kinds are pruned, so Secret isn't
+ * All rendered kinds, in apply order: dependencies first, and network policies before workloads. Only these kinds are pruned, so Secret isn't
  * listed. The voter's token Secret is applied last, and Kubernetes deletes it with its service account.
  */
 const WAVES: readonly (readonly (readonly [apiVersion: string, kind: string])[])[] = [
@@ -80,7 +80,7 @@ interface DefinitionSpec {
   readonly versions?: readonly { readonly name?: string; readonly served?: boolean }[];
 }
 
-/** The kinds that the custom resource definitions among the manifests bring: `example.com/v1 Search` -> whether its objects have a namespace. */
+/** Returns the kinds defined by CRDs in the manifests: `example.com/v1 Search` -> whether it is namespaced. */
 export function definedKinds(manifests: readonly Manifest[]): ReadonlyMap<string, { readonly namespaced: boolean }> {
   const kinds = new Map<string, { readonly namespaced: boolean }>();
   for (const manifest of manifests) {
@@ -124,7 +124,7 @@ const POD_TEMPLATES: Readonly<Record<string, readonly string[]>> = {
   "v1 Pod": [],
 };
 
-/** Where an object keeps the template of its pods; a Pod is one itself. Undefined: it has none. */
+/** Returns the path of an object's pod template, or undefined if it has none. A Pod is its own template. */
 export function podTemplatePath({ apiVersion, kind }: Manifest): readonly string[] | undefined {
   const key = `${apiVersion.split("/", 1)[0] ?? ""} ${kind}`;
   return Object.hasOwn(POD_TEMPLATES, key) ? POD_TEMPLATES[key] : undefined;

@@ -12,7 +12,7 @@ export const ADDON_LABEL = "holdfast.dev/addon";
 export const JOBS_LABEL = "holdfast.dev/jobs-of";
 /** Labels the Job that `holdfast apply` runs once before the component's release. */
 export const MIGRATION_LABEL = "holdfast.dev/migration-of";
-/** Names the store at whose primary's site a migration runs. */
+/** Names a migration's store. The migration runs at the site of that store's primary. */
 export const STORE_ANNOTATION = "holdfast.dev/store";
 /** Labels runs of cron jobs that only the site of this store's primary may start. They are created suspended. */
 export const FOLLOWS_PRIMARY_LABEL = "holdfast.dev/follows-primary-of";

@@ -13,7 +13,7 @@ export interface Manifest {
   readonly [field: string]: unknown;
 }
 
-/** Names one object of a cluster. */
+/** Identifies an object in a cluster. */
 export interface ObjectReference {
   readonly apiVersion: string;
   readonly kind: string;

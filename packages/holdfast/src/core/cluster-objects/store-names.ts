@@ -2,9 +2,9 @@ export const POSTGRESQL_PORT = 5432;
 export const AGENT_PORT = 8432;
 export const MONGODB_PORT = 27017;
 
-/** Names by convention; fleet.ts has the list. */
+/** Names of a store's Services, also documented in fleet.ts. */
 export const serviceNames = (store: string) => ({
-  /** Where the primary is, here or at another site: the controller keeps its EndpointSlice. */
+  /** Points to the primary, at any site. The controller manages its EndpointSlice. */
   readWrite: `${store}-rw`,
   /** This site's own server. */
   readOnly: `${store}-ro`,
@@ -19,22 +19,22 @@ export function serverName(store: string, site: string): string {
   return `${site}.${store}.holdfast.internal`;
 }
 
-/** The EndpointSlice of the service `readWrite`. The controller keeps it, and the agent may delete it. */
+/** The EndpointSlice of the service `readWrite`. The controller manages it, and the agent may delete it. */
 export function primaryEndpoints(store: string): string {
   return `${serviceNames(store).readWrite}-primary`;
 }
 
-/** Names of the program that takes and stores a store's backups. */
+/** Names of the objects for a store's backups. */
 export const backupNames = (store: string) => ({
-  /** The workload, its account and its Secret. */
+  /** The workload, its service account and its Secret. */
   workload: `${store}-backup`,
   peering: `${store}-backup-peering`,
-  /** A server on restored data, beside the store. */
+  /** A separate server that runs on restored data. */
   restored: `${store}-restored`,
   /** ConfigMap with the status and the latest request (postgres-agent's backup/contract.ts). */
   configMap: `${store}-backups`,
 });
-/** Where the program takes the backups of other sites. */
+/** Port on which the backup program receives backups from other sites. */
 export const BACKUP_PORT = 9000;
 
 export const secretNames = (store: string) => ({
@@ -43,7 +43,7 @@ export const secretNames = (store: string) => ({
   tls: `${store}-tls`,
 });
 
-/** The names by which one service's pods are reached within the cluster. */
+/** Returns the in-cluster DNS names of a Service. */
 export function serviceHosts(service: string, namespace: string): readonly string[] {
   return [
     service,

@@ -1,7 +1,7 @@
 /** Namespace of everything that holdfast itself runs, at every site and at the witness. */
 export const SYSTEM_NAMESPACE = "holdfast-system";
 
-/** Namespace of the registers, the only one in which other sites have any rights. No pod runs there. */
+/** Namespace of the registers, the only one in which other sites have permissions. No pod runs there. */
 export const REGISTER_NAMESPACE = "holdfast-registers";
 
 export const CONTROLLER_NAME = "holdfast-controller";
@@ -10,9 +10,9 @@ export const DNS_SERVICE = "holdfast-dns";
 
 /** The Lease that keeps two commands from changing a site at once. */
 export const ROLLOUT_LEASE = "holdfast-rollout";
-/** The ConfigMaps that keep what was applied last. */
+/** The ConfigMaps that store the most recently applied revisions. */
 export const REVISION_NAMES: readonly string[] = Array.from({ length: 10 }, (_, slot) => `holdfast-revision-${slot}`);
-/** The ConfigMap that remembers which migrations have run. Every site has a copy. */
+/** The ConfigMap that records which migrations have run. Every site has a copy. */
 export const MIGRATION_RECORD = "holdfast-migrations";
 
 /** `probes` is for kubelets only: no network policy opens it, and a node always reaches its pods. */

@@ -3,7 +3,7 @@ export const VOTER_NAME = "holdfast-voter";
 /** Secret with that account's token. Kubernetes fills it in. */
 export const VOTER_TOKEN = "holdfast-voter-token";
 
-/** This voter's part of the register that says who may write to a store. */
+/** Returns the name of the ConfigMap that holds a voter's copy of a store's register. */
 export function registerName(store: string): string {
   return `holdfast-register-${store}`;
 }

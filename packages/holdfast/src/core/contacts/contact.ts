@@ -1,7 +1,7 @@
 import { membersOf } from "../spec/index.ts";
 import type { Fleet, HostPort, SiteName } from "../spec/index.ts";
 
-/** One connection that a site needs to another one, tried from inside its cluster. */
+/** Result of a connection test from inside one site's cluster to another site. */
 export interface Contact {
   /** The other site. */
   readonly to: string;
@@ -13,8 +13,8 @@ export interface Contact {
 
 export interface ContactProblem {
   /**
-   * `closed`: the address is reached, and nothing listens there. `certificate-name`: the certificate isn't valid for the address. `certificate-authority`: it is
-   * signed by another authority than expected. `login`: the server refuses the login.
+   * `closed`: the address is reachable, but the port is closed. `certificate-name`: the certificate isn't valid for the address. `certificate-authority`: it is
+   * signed by an unexpected authority. `login`: the server refuses the login.
    */
   readonly kind:
     | "name-not-found"
@@ -29,14 +29,14 @@ export interface ContactProblem {
 }
 
 export interface ContactTarget extends HostPort, Pick<Contact, "to" | "part"> {
-  /** With TLS: the certificate has to be valid for `name` or `otherName`, and signed by `authority` (PEM) where that is known. */
+  /** TLS verification settings. The certificate must match `name` or `otherName`, and be signed by `authority` (PEM) if that is set. */
   readonly tls?: { readonly name: string; readonly otherName?: string; readonly authority?: string };
 }
 
 /** Every API server's certificate is valid for this name, because the pods of its own cluster use it. */
 export const NAME_IN_EVERY_CLUSTER = "kubernetes.default.svc";
 
-/** Everything that `self` has to reach at the other members. `authorities`: each cluster's own, by member. */
+/** Returns the endpoints that `self` must reach at other members. `authorities`: cluster CA certificates by member. */
 export function contactTargets(
   fleet: Fleet,
   self: SiteName,
@@ -53,7 +53,7 @@ export function contactTargets(
         ...kubernetesApi,
         to: name,
         part: "kubernetes-api" as const,
-        // The logins between the sites use this name where the certificate lacks the address.
+        // Cross-site logins use this name if the certificate doesn't include the address.
         tls: {
           name: kubernetesApi.host,
           otherName: NAME_IN_EVERY_CLUSTER,
@@ -102,7 +102,7 @@ const KINDS: Readonly<Record<string, "name-not-found" | "timeout" | "closed" | "
   ENOTFOUND: "name-not-found",
   EAI_AGAIN: "name-not-found",
   ECONNREFUSED: "closed",
-  // A load balancer without a healthy server behind it takes the connection and ends it.
+  // A load balancer without a healthy backend accepts the connection, then resets it.
   ECONNRESET: "closed",
   ETIMEDOUT: "timeout",
   EHOSTUNREACH: "timeout",
@@ -111,7 +111,7 @@ const KINDS: Readonly<Record<string, "name-not-found" | "timeout" | "closed" | "
   refused: "login",
 };
 
-/** A failed connection in words. Reads the codes of Node.js and of ClusterError, whichever comes first in the chain of causes. */
+/** Describes a connection failure, using the first Node.js or ClusterError code in the chain of causes. */
 export function contactProblemOf(error: unknown, host: string): ContactProblem {
   const { code = "", message = String(error), cause } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
   if (/CERT|SIGNED|VERIFY|ISSUER/.test(code)) return certificateProblem(error, code, host);

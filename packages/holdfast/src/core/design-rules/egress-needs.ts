@@ -9,7 +9,7 @@ type Purpose = EgressDestination["purpose"];
 export interface EgressNeed {
   readonly purpose: Purpose;
   readonly what: string;
-  /** `*.domain`: hosts below the domain whose names only their owner knows. */
+  /** `*.domain`: hosts in the domain whose exact names aren't known in advance. */
   readonly to?: Endpoint;
   readonly severity: Severity;
   /** The part of the file that needs the connection. */

@@ -79,6 +79,22 @@ describe("the TTL of a lease (A10)", () => {
     expect(primary.renew(280, 400).ttlMs).toBe(1000);
   });
 
+  it("has more reserve on a machine that stays busy, outlasts its calm minutes, and finally decreases", () => {
+    const primary = new Primary();
+    for (let stall = 0; stall < 20; stall++) primary.renew(600).renew(280, 120);
+    expect(primary.renew(280, 4 * 300).ttlMs).toBe(4000);
+    expect(primary.renew(280, 4 * 300).ttlMs).toBe(1000);
+    expect(primary.renew(600).renew(280, 2).ttlMs).toBe(2000);
+  });
+
+  it("extends the patience with a slow standby, too (A11)", () => {
+    const lease = serving({ ttlMs: 4000 });
+    const silent = { ...databaseOf(lease), replicas: [] };
+    const memory = observePrimary(initialPrimaryMemory([portland], instant(0)), lease, silent, settings, instant(0));
+    const next = (ms: number) => nextPrimaryTransition(memory, lease, silent, settings, at, instant(ms))?.kind;
+    expect([next(4 * settings.graceMs - 1), next(4 * settings.graceMs)]).toEqual(["renew", "drop"]);
+  });
+
   it("never lets the database stay writable for longer than other sites wait, even while it decreases", () => {
     const primary = new Primary().renew(600).renew(280, 2);
     // The request to the database is lost, so other sites must keep waiting for the longer time.

@@ -16,12 +16,15 @@ import type { FailoverSettings } from "./settings.ts";
 const LONGEST_STEP = 8;
 /** The TTL leaves room for a renewal that is this many times slower than the slowest recent one. */
 const RESERVE = 1.6;
-/** Renewals must be on time for this long, multiplied by the step, before the TTL is shortened. A busy machine has short calm periods, too. */
+/** Renewals must be on time for this long, multiplied by the step, before the TTL is shortened. A busy machine has short quiet periods, too. */
 const CALM_MS = 10_000;
+const CALM_MAX_MS = 600_000;
+/** Late renewals that are less than this apart, or that find the TTL still extended, belong to one busy period. A period that lasts longer than this doubles the TTL once more. */
+const BUSY_MS = 60_000;
 
 /** Returns the settings with the TTL that the register currently has for this lease, and the times that depend on it. */
 export function withCurrentTtl(settings: FailoverSettings, lease: Lease): FailoverSettings {
-  const { ttlMs, holdMs, reportMs, abdicateMs, aloneTtlMs } = settings;
+  const { ttlMs, holdMs, graceMs, reportMs, abdicateMs, aloneTtlMs } = settings;
   const marginMs = ttlMs - holdMs;
   const agreedMs = Math.max(lease.ttlMs ?? ttlMs, ttlMs);
   const waitedMs = isAlone(lease) ? Math.max(agreedMs, aloneTtlMs) : agreedMs;
@@ -30,6 +33,7 @@ export function withCurrentTtl(settings: FailoverSettings, lease: Lease): Failov
     ...settings,
     ttlMs: waitedMs,
     holdMs: usedMs - marginMs,
+    graceMs: (graceMs * agreedMs) / ttlMs,
     reportMs: (reportMs * agreedMs) / ttlMs,
     abdicateMs: (abdicateMs * agreedMs) / ttlMs,
   };
@@ -44,23 +48,42 @@ function isAlone({ phase, syncStandbys, joining }: Lease): boolean {
   return phase === "serving" && syncStandbys.length === 0 && Object.keys(joining).length === 0;
 }
 
-/** For each step of the TTL: when a renewal was last so late that it needed this step. */
-export type RenewalDelays = Readonly<Record<number, Instant>>;
-
-/** A new primary starts with the TTL that the previous one needed. */
-export function initialDelays({ ttlMs }: Lease, settings: FailoverSettings, now: Instant): RenewalDelays {
-  return ttlMs === undefined || ttlMs <= settings.ttlMs ? {} : { [Math.round(ttlMs / settings.ttlMs)]: now };
+export interface TtlExtension {
+  /** For each step of the TTL: until when it is kept. */
+  readonly keepUntil?: Readonly<Record<number, number>>;
+  /** The first and the last late renewal of the latest busy period. */
+  readonly busy?: { readonly from: Instant; readonly to: Instant };
 }
 
-/** `gapMs`: time from the start of one renewal until the database received the new expiry from the next one. */
+/** A new primary starts with the TTL that the previous one needed. */
+export function initialExtension({ ttlMs = 0 }: Lease, settings: FailoverSettings, now: Instant): TtlExtension {
+  const step = Math.round(ttlMs / settings.ttlMs);
+  return step <= 1 ? {} : { keepUntil: { [step]: now + CALM_MS * step } };
+}
+
+/**
+ * `gapMs`: time from the start of one renewal until the database received the new expiry from the next one. A machine that has been busy for long will
+ * probably stay busy, and has rare stalls far above its usual delays. So it gets a longer TTL, and keeps it for longer.
+ */
 export function recordDelay(
-  pace: RenewalDelays,
+  extension: TtlExtension,
   gapMs: number,
   settings: FailoverSettings,
   now: Instant,
-): RenewalDelays {
-  const step = stepFor(gapMs, settings);
-  return step === 1 ? pace : { ...pace, [step]: now };
+): TtlExtension {
+  const needed = stepFor(gapMs, settings);
+  if (needed === 1) return extension;
+  const { busy, keepUntil } = extension;
+  const continues = busy !== undefined && (elapsedMs(busy.to, now) < BUSY_MS || currentStep(extension, now) > 1);
+  const from = continues ? busy.from : now;
+  const busyMs = elapsedMs(from, now);
+  const step = busyMs > BUSY_MS ? Math.min(2 * needed, LONGEST_STEP) : needed;
+  const calmMs = Math.max(CALM_MS * step, Math.min(2 * busyMs, CALM_MAX_MS));
+  return { keepUntil: { ...keepUntil, [step]: now + calmMs }, busy: { from, to: now } };
+}
+
+function currentStep({ keepUntil = {} }: TtlExtension, now: Instant): number {
+  return Math.max(1, ...Object.entries(keepUntil).map(([step, until]) => (now < until ? Number(step) : 1)));
 }
 
 function stepFor(gapMs: number, { ttlMs, holdMs }: FailoverSettings): number {
@@ -71,11 +94,8 @@ function stepFor(gapMs: number, { ttlMs, holdMs }: FailoverSettings): number {
 }
 
 /** Returns the TTL that the lease should have now. `settings`: those from the fleet file, without `withCurrentTtl`. */
-export function targetTtlMs(pace: RenewalDelays, lease: Lease, settings: FailoverSettings, now: Instant): number {
-  const recent = Object.entries(pace).flatMap(([step, at]) =>
-    elapsedMs(at, now) < CALM_MS * Number(step) ? Number(step) : [],
-  );
-  const wantedMs = Math.max(1, ...recent) * settings.ttlMs;
+export function targetTtlMs(extension: TtlExtension, lease: Lease, settings: FailoverSettings, now: Instant): number {
+  const wantedMs = currentStep(extension, now) * settings.ttlMs;
   const agreedMs = lease.ttlMs ?? settings.ttlMs;
   return wantedMs < agreedMs ? Math.max(wantedMs, agreedMs / 2) : wantedMs;
 }

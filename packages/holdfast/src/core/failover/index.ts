@@ -4,7 +4,14 @@ export type { Lease, LeasePolicy } from "./lease.ts";
 export { isSteppingDown, desiredRole } from "./desired-role.ts";
 export type { DesiredRole } from "./desired-role.ts";
 export { withCurrentTtl } from "./adaptive-ttl.ts";
-export { observePrimary, nextPrimaryTransition, recordRenewal, initialPrimaryMemory } from "./primary.ts";
+export {
+  observePrimary,
+  nextPrimaryTransition,
+  recordExpiry,
+  recordRenewal,
+  initialPrimaryMemory,
+  isDownWithoutStandby,
+} from "./primary.ts";
 export type { PrimaryMemory } from "./primary.ts";
 export { rebuiltLease } from "./rebuild.ts";
 export { progressAfterRemoval, evaluateRequest, requestProgress } from "./requests.ts";

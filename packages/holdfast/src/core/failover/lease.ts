@@ -42,7 +42,7 @@ export interface Lease {
   readonly switchover?: SwitchoverRequest;
   /** How the current primary was chosen. */
   readonly change: PrimaryChange;
-  /** Since when commits are on one site only. Wall time of the primary's site, for display. */
+  /** When commits began to be stored at only one site. Wall time of the primary's site, for display. */
   readonly aloneSince?: string;
   /**
    * Sites that may lack acknowledged commits, and since when. It gives the size of the data loss if an operator forces a failover to one of them.
@@ -52,6 +52,8 @@ export interface Lease {
 }
 
 export interface Election {
+  /** The previous primary gave up its lease, but may still be writable. Candidates wait for one TTL before they report. */
+  readonly awaitsExpiry?: true;
   /** Sites that may win the election. Except in a forced failover, each has every acknowledged commit. */
   readonly candidates: readonly SiteName[];
   /** WAL position of each candidate, reported after its database was fenced, so it can't receive more from the older term. */

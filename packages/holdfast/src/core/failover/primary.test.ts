@@ -259,7 +259,7 @@ describe("a primary that can't write", () => {
     site.shows = { role: "stopped", leaving: true };
     site.run(50);
     expect(site.transcript).toEqual(["0 ms, abdicate: 6.8.0 failover to portland, in sync: portland"]);
-    expect(site.lease.election?.reason).toBe("the database pod of seattle was asked to end");
+    expect(site.lease.election?.reason).toBe("the database pod of seattle is terminating");
   });
 
   it("hands over although its pod has ended before the register accepts the change", () => {

@@ -1,12 +1,12 @@
 import type { DatabaseState } from "@holdfast/postgres-agent/contract";
-import { elapsedMs } from "../../base/index.ts";
+import { elapsedMs, instant } from "../../base/index.ts";
 import type { Instant } from "../../base/index.ts";
 import type { SiteName } from "../spec/index.ts";
 import { awaitedStandbys } from "./lease.ts";
 import type { Lease } from "./lease.ts";
 import { isSteppingDown } from "./desired-role.ts";
-import { recordDelay, initialDelays, targetTtlMs, withCurrentTtl } from "./adaptive-ttl.ts";
-import type { RenewalDelays } from "./adaptive-ttl.ts";
+import { recordDelay, initialExtension, targetTtlMs, withCurrentTtl } from "./adaptive-ttl.ts";
+import type { TtlExtension } from "./adaptive-ttl.ts";
 import { comparePositions } from "./position.ts";
 import type { FailoverSettings } from "./settings.ts";
 import { isNearlyCaughtUp, isSilent, observeStandbys } from "./standby-watch.ts";
@@ -19,14 +19,19 @@ export interface PrimaryMemory {
   readonly watch: StandbyWatch;
   /** Progress of the standbys that are joining. */
   readonly joining: Readonly<Record<string, Joining>>;
-  /** Since when the database has not been able to write. During a switchover: since when its agent hasn't responded. */
+  /** When the database became unwritable. During a switchover: when its agent stopped responding. */
   readonly notWritableSince?: Instant;
-  /** True if the database's pod was asked to end, and no new one has responded since. */
+  /**
+   * When this site gives up its lease, unless the database recovers first. A successor doesn't wait for a lease that was given up, so the database never
+   * gets a later expiry (`writableUntil`).
+   */
+  readonly abdicateAt?: Instant;
+  /** True if the database's pod began terminating, and no new one has responded since. */
   readonly isLeaving?: boolean;
   readonly steppingDownSince?: Instant;
-  /** Since when each standby has been in sync. Automatic failback waits for this. */
+  /** When each standby came into sync. Automatic failback waits for this. */
   readonly inSyncSince: Readonly<Record<string, Instant>>;
-  readonly renewalDelays?: RenewalDelays;
+  readonly ttlExtension?: TtlExtension;
 }
 
 interface Joining {
@@ -68,23 +73,47 @@ export function observePrimary(
   const sound = lease.syncStandbys.map(
     (site) => [site, (steppingDown ? undefined : memory.inSyncSince[site]) ?? now] as const,
   );
-  const roomy = (database?.freeBytes ?? FREE_BYTES_MIN) >= FREE_BYTES_MIN;
+  // A primary that steps down or restores a backup stops writes on purpose, so only a missing response counts.
+  const fails = steppingDown || database?.restoring === true ? database === undefined : !writes || isFull(database);
+  const notWritableSince = memory.notWritableSince ?? now;
+  const { abdicateMs } = withCurrentTtl(settings, lease);
   return {
-    // After a restart of the server, its standbys have the whole grace period. A missing response of the agent or the server is no observation.
+    // After a restart of the server, its standbys have the whole grace period. Skip the update if the agent or server didn't respond.
     watch:
       database === undefined || (writes && database.position === undefined)
         ? memory.watch
         : observeStandbys(writes ? memory.watch : {}, others, replicas, now),
     joining: writes ? observeJoining(memory, lease, database) : {},
-    // A primary that steps down or restores a backup stops writes on purpose, so only a missing response counts.
-    ...((steppingDown || database?.restoring === true ? database === undefined : !(writes && roomy)) && {
-      notWritableSince: memory.notWritableSince ?? now,
-    }),
+    ...(fails && { notWritableSince }),
+    ...(fails &&
+      lease.syncStandbys.length > 0 && {
+        // Never moves earlier, because the database may already have an expiry up to this time.
+        abdicateAt: instant(Math.max(memory.abdicateAt ?? now + abdicateMs, notWritableSince + abdicateMs)),
+      }),
     isLeaving: database === undefined ? memory.isLeaving === true : database.leaving === true,
     ...(steppingDown && { steppingDownSince: memory.steppingDownSince ?? now }),
     inSyncSince: Object.fromEntries(sound),
-    renewalDelays: memory.renewalDelays ?? initialDelays(lease, settings, now),
+    ttlExtension: memory.ttlExtension ?? initialExtension(lease, settings, now),
   };
+}
+
+function isFull(database: DatabaseState | undefined): boolean {
+  return (database?.freeBytes ?? FREE_BYTES_MIN) < FREE_BYTES_MIN;
+}
+
+/** Returns until when the database may accept writes. `heldUntil`: when this site's lease expires. */
+export function writableUntil(
+  memory: PrimaryMemory | undefined,
+  heldUntil: Instant,
+  { ttlMs, holdMs }: FailoverSettings,
+): Instant {
+  return instant(Math.min(heldUntil, (memory?.abdicateAt ?? Infinity) - (ttlMs - holdMs)));
+}
+
+/** Records that the lease has expired. A server that is fenced for this reason hasn't failed, so it gets its full time to resume after the next renewal. */
+export function recordExpiry(memory: PrimaryMemory, database: DatabaseState | undefined): PrimaryMemory {
+  const { notWritableSince: _since, abdicateAt: _at, ...healthy } = memory;
+  return database?.role === "fenced" && !isFull(database) ? healthy : memory;
 }
 
 /** Records that a renewal reached the database. `gapMs`: time since the previous renewal started. */
@@ -94,7 +123,7 @@ export function recordRenewal(
   settings: FailoverSettings,
   now: Instant,
 ): PrimaryMemory {
-  return { ...memory, renewalDelays: recordDelay(memory.renewalDelays ?? {}, gapMs, settings, now) };
+  return { ...memory, ttlExtension: recordDelay(memory.ttlExtension ?? {}, gapMs, settings, now) };
 }
 
 function observeJoining(memory: PrimaryMemory, lease: Lease, database: DatabaseState): PrimaryMemory["joining"] {
@@ -116,7 +145,7 @@ function observeJoining(memory: PrimaryMemory, lease: Lease, database: DatabaseS
 }
 
 /**
- * Returns the next change that the primary's site makes to the lease, at least a renewal. It returns undefined if the server has been down for long and
+ * Returns the next change that the primary's site makes to the lease, at least a renewal. It returns undefined if the server has been down too long and
  * no standby is in sync. The lease then expires, so that an operator can force a failover.
  */
 export function nextPrimaryTransition(
@@ -130,11 +159,8 @@ export function nextPrimaryTransition(
   const { self } = settings;
   const by = { by: self, term: lease.term };
   const renew: Transition = { kind: "renew", ...by };
-  // Before the switchover, which can't complete if the database is gone.
-  const reason =
-    lease.syncStandbys.length > 0
-      ? reasonToAbdicate(memory, database, withCurrentTtl(settings, lease), now)
-      : undefined;
+  // Check this before the switchover, which can't complete if the database is gone.
+  const reason = lease.syncStandbys.length > 0 ? reasonToAbdicate(memory, database, self, now) : undefined;
   if (reason !== undefined) return { kind: "abdicate", ...by, reason };
   if (isSteppingDown(lease)) return stepDown(memory, lease, database, settings, now) ?? renew;
   if (isUnrecoverable(memory, lease, database, settings, now)) return undefined;
@@ -143,31 +169,33 @@ export function nextPrimaryTransition(
   if (database?.role !== "primary") return renew;
   if (!lease.established) return { kind: "establish", ...by };
   return (
-    nextStandbyChange(memory, lease, database, settings, at, now) ?? failBack(memory, lease, settings, now) ?? renew
+    nextStandbyChange(memory, lease, database, withCurrentTtl(settings, lease), at, now) ??
+    failBack(memory, lease, settings, now) ??
+    renew
   );
 }
 
 function reasonToAbdicate(
-  { isLeaving, notWritableSince }: PrimaryMemory,
+  { isLeaving, abdicateAt }: PrimaryMemory,
   database: DatabaseState | undefined,
-  { self, abdicateMs }: FailoverSettings,
+  self: SiteName,
   now: Instant,
 ): string | undefined {
-  if (isLeaving === true) return `the database pod of ${self} was asked to end`;
-  if (notWritableSince === undefined || elapsedMs(notWritableSince, now) < abdicateMs) return undefined;
-  return `${self} gave up: ${database?.role === "primary" ? "its disk is nearly full" : "its database cannot write"}`;
+  if (isLeaving === true) return `the database pod of ${self} is terminating`;
+  if (abdicateAt === undefined || now < abdicateAt) return undefined;
+  return `${self} gave up: ${isFull(database) ? "its disk is nearly full" : "its database cannot write"}`;
 }
 
 /** A longer TTL is written immediately, a shorter one only after the database uses it. */
 function nextTtlChange(
-  { renewalDelays = {} }: PrimaryMemory,
+  { ttlExtension = {} }: PrimaryMemory,
   lease: Lease,
   database: DatabaseState | undefined,
   settings: FailoverSettings,
   now: Instant,
 ): Transition | undefined {
   const { term, shortening } = lease;
-  const ttlMs = targetTtlMs(renewalDelays, lease, settings, now);
+  const ttlMs = targetTtlMs(ttlExtension, lease, settings, now);
   const agreedMs = lease.ttlMs ?? settings.ttlMs;
   const isInUse = shortening?.ttlMs === ttlMs && database?.term === term && database.revision >= shortening.since;
   const isUnderWay = shortening?.ttlMs === ttlMs && !isInUse;
@@ -177,15 +205,23 @@ function nextTtlChange(
 
 function isUnrecoverable(
   { notWritableSince }: PrimaryMemory,
-  { established, syncStandbys }: Lease,
+  lease: Lease,
   database: DatabaseState | undefined,
   { stopRenewingAfterMs }: FailoverSettings,
   now: Instant,
 ): boolean {
-  // A server that runs but is fenced only waits for the lease.
-  const runs = database?.role === "primary" || database?.role === "fenced" || database?.role === "standby";
   const isLong = notWritableSince !== undefined && elapsedMs(notWritableSince, now) >= stopRenewingAfterMs;
-  return established && syncStandbys.length === 0 && !runs && isLong;
+  return isLong && isDownWithoutStandby(lease, database);
+}
+
+/** True if the primary's server isn't running, and no standby can take over automatically. */
+export function isDownWithoutStandby(
+  { established, syncStandbys }: Lease,
+  database: DatabaseState | undefined,
+): boolean {
+  // A server that is running but fenced is just waiting for the lease.
+  const runs = database?.role === "primary" || database?.role === "fenced" || database?.role === "standby";
+  return established && syncStandbys.length === 0 && !runs;
 }
 
 function stepDown(
@@ -233,7 +269,7 @@ function nextStandbyChange(
     if (standby === self || waitedFor.includes(standby) || !isNearlyCaughtUp(replicaOf(standby))) continue;
     if (!isSilent(watch, standby, 1, now)) return { kind: "join", ...by, standby };
   }
-  // The server didn't answer its agent, so nothing new is known of the standbys.
+  // The server didn't respond to its agent, so the standby status is stale.
   if (database.position === undefined) return undefined;
   for (const standby of waitedFor) {
     if (requiresStandby && waitedFor.length === 1) continue;

@@ -10,24 +10,28 @@ const policies: readonly LeasePolicy[] = [
   { sites: [seattle, portland, tacoma], requiresStandby: false },
   { sites: [seattle, portland, tacoma], requiresStandby: true },
 ];
-const happening: fc.Arbitrary<Happening> = fc.record({
-  kind: fc.constantFrom(...happenings),
-  a: fc.nat(11),
-  b: fc.nat(11),
+/** Derives 300 events from one seed, because fast-check would take longer to generate them than the model takes to run them. */
+const courses = fc.noBias(fc.integer({ min: 1, max: 2 ** 31 - 2 })).map((seed): readonly Happening[] => {
+  let state = seed;
+  const below = (limit: number) => (state = (state * 48_271) % (2 ** 31 - 1)) % limit;
+  return Array.from({ length: 300 }, () => ({
+    kind: happenings[below(happenings.length)]!,
+    a: below(12),
+    b: below(12),
+  }));
 });
-const courses = fc.array(happening, { minLength: 200, maxLength: 400, size: "max" });
 
 /** Returns the first broken guarantee for this sequence of events, and the events that led to it. */
 function follow(course: readonly Happening[], policy: LeasePolicy, rules: Rules): string {
   const model = new StoreModel(policy, rules);
   for (const each of course) {
     const broken = model.happen(each);
-    if (broken !== undefined) return [...model.transcript, broken].join("\n");
+    if (broken !== undefined) return [...model.transcript.map((entry) => JSON.stringify(entry)), broken].join("\n");
   }
   return "";
 }
 
-/** A fixed seed makes failures reproducible. The nightly simulation uses other seeds. */
+/** A fixed seed makes failures reproducible. */
 const parameters = { seed: 7, endOnFailure: true };
 
 function neverBroken(policy: LeasePolicy, rules = soundRules) {

@@ -126,6 +126,12 @@ describe("a request for a failover", () => {
       is: "refused: an election among seattle, tacoma is in progress, which loses no data. Wait",
     },
     {
+      when: "an election waits for an extended lease to expire",
+      lease: electing({ candidates: [seattle, tacoma], awaitsExpiry: true }, { ttlMs: 8000 }),
+      observed: { unchangedMs: 7999 },
+      is: "refused: an election among seattle, tacoma is in progress, which loses no data. Wait",
+    },
+    {
       when: "it has no data",
       lease: alone,
       observed: { database: { ...withData, position: undefined } as unknown as DatabaseState },

@@ -9,7 +9,7 @@ import { candidatesOf, takeoverDelayMs } from "./takeover.ts";
 import { canSwitchOver } from "./transitions.ts";
 import type { Transition } from "./transitions.ts";
 
-/** An operator's request for another primary: a planned switchover, or a failover that accepts data loss. */
+/** An operator's request to change the primary: a planned switchover, or a failover that accepts data loss. */
 export interface OperatorRequest {
   readonly id: string;
   readonly kind: "switchover" | "failover";
@@ -27,7 +27,7 @@ export interface OperatorRequest {
 
 /** The new primary may lack commits that were acknowledged in this period. Wall time, for display. */
 export interface PossibleLoss {
-  /** Absent if unknown. */
+  /** Start of the period, if known. */
   readonly since?: string;
   readonly until: string;
 }
@@ -51,7 +51,7 @@ export type RequestStep =
       readonly message: string;
       readonly loss?: PossibleLoss;
     }
-  /** The request is in progress, or waits for what `message` names. */
+  /** The request is in progress, or blocked for the reason in `message`. */
   | { readonly kind: "wait"; readonly message?: string }
   | RequestResult;
 
@@ -143,7 +143,7 @@ function evaluateFailover(
   if (candidatesOf(lease).includes(to))
     return refused(`${to} is in sync, so it takes over automatically and without data loss if ${primary} fails. Wait`);
   // An election restarts forever if its candidates have lost their data, and each restart resets the age of the lease. So one TTL must be enough.
-  const patience = phase === "serving" ? takeoverDelayMs(lease, settings) : settings.ttlMs;
+  const patience = phase === "serving" ? takeoverDelayMs(lease, settings) : withCurrentTtl(settings, lease).ttlMs;
   if (unchangedMs < patience) {
     const waitMs = Math.ceil((patience - unchangedMs) / 1000) * 1000;
     return refused(
@@ -216,7 +216,7 @@ export function requestProgress(
   return { kind: "done", message: `${to} is primary in term ${term}: ${how}` };
 }
 
-/** Returns how a request ended that the lease mentioned before but no longer does. */
+/** Returns the outcome of a request that is no longer in the lease. */
 export function progressAfterRemoval({ kind, to }: Pick<OperatorRequest, "kind" | "to">, lease: Lease): RequestStep {
   const { phase, primary, change, syncStandbys } = lease;
   // Another election replaced the request. Its result shows how the request ended.

@@ -1,5 +1,5 @@
 import { desiredRole } from "./desired-role.ts";
-import { observePrimary, nextPrimaryTransition } from "./primary.ts";
+import { observePrimary, nextPrimaryTransition, writableUntil } from "./primary.ts";
 import { nextStandbyTransition } from "./takeover.ts";
 import { applyTransition } from "./transitions.ts";
 
@@ -13,6 +13,7 @@ export const failoverRules = {
   nextPrimaryTransition,
   nextStandbyTransition,
   desiredRole,
+  writableUntil,
 } as const;
 
 export type FailoverRules = typeof failoverRules;

@@ -43,8 +43,7 @@ export function failoverSettings(store: PostgresqlStore, self: SiteName): Failov
     ttlMs,
     aloneTtlMs: Math.max(10 * ttlMs, 10_000),
     holdMs: ttlMs - fenceMarginMs,
-    // Time for two renewals and the fence margin, but never more than the TTL or the one second of delay that we promise to users.
-    graceMs: Math.min(2 * renewMs + fenceMarginMs, ttlMs, 1000),
+    graceMs: Math.min(2 * renewMs + fenceMarginMs, ttlMs),
     // A killed server restarts within this time. One that can't start doesn't.
     abdicateMs: Math.max(2 * ttlMs, 2000),
     stopRenewingAfterMs: Math.max(10 * ttlMs, 30_000),

@@ -21,8 +21,8 @@ const JOIN_LAG_BYTES_MAX = 16 * 1024 * 1024;
 /**
  * Updates which standbys are alive. A standby is alive if it streams and has replied or flushed more WAL since the last observation.
  *
- * - Lag alone is no criterion: during a bulk write a healthy standby is always behind, but it replies.
- * - The connection alone is no criterion either: a frozen machine keeps its TCP connection, and commits would wait for it until TCP times out.
+ * - Lag doesn't prove a failure: during a bulk write a healthy standby is always behind, but it replies.
+ * - An open connection doesn't prove health: a frozen machine keeps its TCP connection, and commits would wait for it until TCP times out.
  * - A standby without lag is alive only while it replies. If nothing is written, one behind a broken link has no lag either.
  * - A standby that is observed for the first time counts as alive, so that a restart of the controller doesn't drop a healthy one.
  */

@@ -8,14 +8,14 @@ import { CANDIDATE_STAGGER_MS } from "./settings.ts";
 import type { FailoverSettings } from "./settings.ts";
 import type { Transition } from "./transitions.ts";
 
-/** Since when the lease is unchanged, and since when an election runs. Both are measured on this site's own clock. */
+/** When the lease last changed, and when the current election started. Both are measured on this site's own clock. */
 export interface LeaseAge {
   readonly version: string;
   readonly unchangedSince: Instant;
   readonly electing?: { readonly term: number; readonly since: Instant };
 }
 
-/** `seenAt`: when the lease arrived, or when the request for it was sent. */
+/** `seenAt`: when the lease arrived. */
 export function trackLease(before: LeaseAge | undefined, lease: Lease, seenAt: Instant): LeaseAge {
   const version = versionOf(lease);
   const { term, phase } = lease;
@@ -45,6 +45,7 @@ export function nextStandbyTransition(
   if (!isCandidate) return undefined;
   if (lease.phase === "electing" && isFencedAt(database, lease.term)) {
     const waited = watch.electing ? elapsedMs(watch.electing.since, now) : 0;
+    if (lease.election?.awaitsExpiry && waited < settings.ttlMs) return undefined;
     const { position } = database;
     const conclude = waited >= reportMs;
     const reported = lease.election?.reports[self] === position;

@@ -48,7 +48,13 @@ export type Transition =
   /** The lease has expired: it has had this `version` for the whole TTL. */
   | { readonly kind: "elect"; readonly by: SiteName; readonly version: string; readonly reason: string }
   /** The primary gives up its lease because its database can't write. */
-  | { readonly kind: "abdicate"; readonly by: SiteName; readonly term: number; readonly reason: string }
+  | {
+      readonly kind: "abdicate";
+      readonly by: SiteName;
+      readonly term: number;
+      readonly reason: string;
+      readonly awaitsExpiry?: true;
+    }
   /** The primary's database is fenced at `position`. The target of the switchover can now take over without loss. */
   | { readonly kind: "step-down"; readonly by: SiteName; readonly term: number; readonly position: string }
   /** A candidate is fenced and reports its final WAL position. `conclude`: don't wait for the remaining candidates. */
@@ -91,7 +97,7 @@ export function applyTransition(lease: Lease, transition: Transition, policy: Le
       return elect(lease, transition);
     case "abdicate":
       return isCurrentPrimary(lease, transition) && lease.syncStandbys.length > 0
-        ? abdicate(lease, transition.reason)
+        ? abdicate(lease, transition)
         : undefined;
     case "step-down":
       return isCurrentPrimary(lease, transition) ? stepDown(lease, transition) : undefined;
@@ -205,10 +211,16 @@ function startElection(lease: Lease, election: Pick<Election, "kind" | "reason">
 }
 
 /** If a switchover is in progress, its target is preferred, and the operator's request succeeds if it wins. */
-function abdicate(lease: Lease, reason: string): Lease {
+function abdicate(lease: Lease, { reason, awaitsExpiry }: Extract<Transition, { kind: "abdicate" }>): Lease {
   const { syncStandbys: candidates, switchover } = lease;
   const requested = switchover && { preferred: switchover.to, request: switchover.request };
-  return startElection(lease, { kind: "failover", reason, candidates, ...requested });
+  return startElection(lease, {
+    kind: "failover",
+    reason,
+    candidates,
+    ...requested,
+    ...(awaitsExpiry && { awaitsExpiry }),
+  });
 }
 
 function stepDown(

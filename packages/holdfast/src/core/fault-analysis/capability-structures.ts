@@ -134,7 +134,7 @@ function deploy({ services, fronts }: Model): Structure {
   return all(deliveryOf(services), any(...fronts.map((place) => changeable(place, services))));
 }
 
-/** New pods must pull their image, so this needs the registry, unlike pods that run already. */
+/** New pods must pull their image, so this needs the registry, unlike running pods. */
 function deliveryOf({ registry, vault, pipeline }: Services): Structure {
   return all(registry, vault, pipeline);
 }

@@ -15,7 +15,7 @@ export interface ClusterStructure {
 }
 
 /**
- * Nodes are distributed over the Hub's hosts in turn, as in availability sets. Assumes the worst case: fault domain 1 of every set is on the same
+ * Nodes are distributed over the Hub's hosts round-robin, as in availability sets. Assumes the worst case: fault domain 1 of every set is on the same
  * host, whose failure stops a control-plane node and a third of the workers.
  */
 export function addCluster(

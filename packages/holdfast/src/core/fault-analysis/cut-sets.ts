@@ -2,7 +2,7 @@ import { unreachable } from "../../base/index.ts";
 import type { Pool, Structure } from "./structure.ts";
 
 /**
- * Components whose loss makes a structure fail, sorted by index. Duplicates mean several equal components. A structure that never works has one cut
+ * Components whose loss makes a structure fail, sorted by index. Duplicates mean several identical components. A structure that never works has one cut
  * set, the empty one.
  */
 export type CutSet = readonly number[];
@@ -181,7 +181,7 @@ function cutsOfPool(
   return minimal(found);
 }
 
-/** Takes the maximum of equal components, not the sum: losing two includes losing one. */
+/** Takes the maximum of identical components, not the sum: losing two includes losing one. */
 function union(a: CutSet, b: CutSet): CutSet {
   if (a.length === 0) return b;
   if (b.length === 0) return a;

@@ -14,7 +14,7 @@ const OR = 1;
 /**
  * A reduced ordered binary decision diagram (BDD), which stores each function of the variables once. A node tests one variable and continues with
  * `low` if it is false, or `high` if it is true. Variables increase along every path. There are no duplicate nodes, so equal functions are the same
- * node, and most questions take one pass over the nodes. Children are created before their parents, so indices are in bottom-up order.
+ * node, and most queries take one pass over the nodes. Children are created before their parents, so indices are in bottom-up order.
  */
 export class DecisionDiagram {
   readonly #nodeLimit: number;

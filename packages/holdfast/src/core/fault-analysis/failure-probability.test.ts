@@ -55,6 +55,12 @@ describe("the failure probability of a structure (R18, R102)", () => {
     );
   });
 
+  it("has a finite derivative if a component of a joint almost never fails", () => {
+    const parts = [1e-9, Number.MIN_VALUE].map((unavailability) => ({ unavailability, count: 1 }));
+    const second: Structure = { kind: "joint", joint: { outputs: [part(1), part(0)] }, output: 1 };
+    expect(failureOf(second, parts, LIMIT)?.byPart[1]).toBeCloseTo(0, 9);
+  });
+
   it("is exact where it is tiny: two parts that rarely fail", () => {
     const parts = [1e-9, 2e-9].map((unavailability) => ({ unavailability, count: 1 }));
     const failure = failureOf(any(part(0), part(1)), parts, LIMIT);

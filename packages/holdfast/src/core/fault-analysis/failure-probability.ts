@@ -7,14 +7,14 @@ import type { Joint, Pool, Structure } from "./structure.ts";
 export interface PartFigures {
   /** Must be less than 1: the formulas don't work for components that never work. */
   readonly unavailability: number;
-  /** Number of equal components. */
+  /** Number of identical components. */
   readonly count: number;
 }
 
 export interface Failure {
   /** Probability that the structure fails. */
   readonly probability: number;
-  /** Derivative by the unavailability of each component; for equal components, of a single one. */
+  /** Derivative by the unavailability of each component; for identical components, of a single one. */
   readonly byPart: Float64Array;
 }
 
@@ -42,10 +42,10 @@ function orTooLarge<T>(build: () => T): T | undefined {
 }
 
 /**
- * Replaces 0 within a joint. The conditional probability of the second output would be undefined for an impossible state, but is needed for the
+ * Lower bound within a joint. The conditional probability of the second output would be undefined for an impossible state, but is needed for the
  * derivative. A product of three of these is still a valid number, and too small to affect sums.
  */
-const NEVER_QUITE = 1e-100;
+const MIN_UNAVAILABILITY = 1e-100;
 
 /** Three conditions determine which outputs of a joint work: the first; the second if the first works; the second if it doesn't. */
 interface JointVariables {
@@ -99,7 +99,10 @@ class FailureModel {
   #addJoint(joint: Joint, nodeLimit: number): void {
     const [structureA, structureB] = joint.outputs;
     const either: Structure = { kind: "any", of: [structureA, structureB] };
-    const parts = this.#parts.map((one) => ({ ...one, unavailability: one.unavailability || NEVER_QUITE }));
+    const parts = this.#parts.map((one) => ({
+      ...one,
+      unavailability: Math.max(one.unavailability, MIN_UNAVAILABILITY),
+    }));
     const inner = new FailureModel([either], parts, nodeLimit);
     const [a, b, both] = [inner.failureOf(structureA), inner.failureOf(structureB), inner.failureOf(either)];
     const up = 1 - a.probability;

@@ -1,6 +1,6 @@
 import type { ComponentKind, SiteName } from "../spec/index.ts";
 
-/** What users and operators need from the fleet. Each capability depends on other components, so it has its own weak points. */
+/** What users and operators need from the fleet. Each capability depends on different components, so it has its own weak points. */
 export const capabilities = ["serve-reads", "serve-writes", "fail-over", "deploy", "restore"] as const;
 export type Capability = (typeof capabilities)[number];
 
@@ -33,14 +33,14 @@ export interface FaultComponent {
   readonly site?: SiteName;
   /** The component whose failure includes this one: a data centre for its sites, a site for its parts. */
   readonly within?: string;
-  /** Number of equal components that fail independently, for example the workers on one host. */
+  /** Number of identical components that fail independently, for example the workers on one host. */
   readonly count: number;
   /** The provider runs many instances and publishes an availability for the whole service, so users can't add a spare. */
   readonly distributed: boolean;
   readonly figures: ComponentFigures;
 }
 
-/** For a single component, if there are several equal ones. */
+/** Values are per instance if the component has several. */
 export interface ComponentFigures {
   /** Mean time from the end of a failure to the next (MTBF). */
   readonly mtbfMs: number;
@@ -67,14 +67,14 @@ export interface CapabilityAnalysis {
   readonly importance: readonly Importance[];
 }
 
-/** For a single component, if there are several equal ones. */
+/** Values are per instance if the component has several. */
 export interface Importance {
   readonly id: string;
   /** How much more likely the capability fails while this component is down. */
   readonly birnbaum: number;
-  /** Fraction of the capability's downtime that would disappear if this component (only one of several equal ones) never failed, 0 to 1. */
+  /** Fraction of the capability's downtime that would disappear if this component (only one of several identical ones) never failed, 0 to 1. */
   readonly fussellVesely: number;
-  /** The same as time, added up for all equal components. */
+  /** The same share as downtime per year, summed for all identical components. */
   readonly downtimeMsPerYear: number;
 }
 

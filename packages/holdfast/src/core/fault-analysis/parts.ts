@@ -50,7 +50,7 @@ export class Parts {
     return index;
   }
 
-  /** For a component that exists once. */
+  /** Adds a single-instance component and returns its structure. */
   need(description: NewPart): Structure {
     return this.#structureOf(this.add(description));
   }

@@ -177,7 +177,7 @@ function joined({ controlPlane, workers }: ClusterStructure): ClusterStructure {
   return { controlPlane: { kind: "joint", joint, output: 0 }, workers: { kind: "joint", joint, output: 1 } };
 }
 
-/** Was added with its place. */
+/** Looks up the gateway, which was already added with its place. */
 function gatewayOf(parts: Parts, byName: ReadonlyMap<SiteName, Place>, name: SiteName): Structure {
   const place = byName.get(name);
   return parts.need({ kind: "vpn-gateway", name, label: "", path: place?.path ?? [] });

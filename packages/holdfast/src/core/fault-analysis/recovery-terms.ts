@@ -1,10 +1,10 @@
 import { failoverSettings, REPLY_TIMEOUT_MS } from "../failover/index.ts";
 import type { Fleet, MongodbStore, PostgresqlStore, Store } from "../spec/index.ts";
-import { longestGapMs, quantityBytes } from "../spec/index.ts";
+import { longestGapMs, quantityBytes, WAL_ARCHIVE_LAG_MS } from "../spec/index.ts";
 import type { FaultComponent, RecoveryTerm } from "./fault-analysis.ts";
 import { defaultWriteConcern } from "./write-concern.ts";
 
-/** Steps of a recovery with their duration and source. All durations are calculated, none is measured now. */
+/** Steps of a recovery with their duration and source. Durations are estimates, not live measurements. */
 
 const LAB = "measured in the lab, docs/failover.md";
 
@@ -119,10 +119,13 @@ export function restoreTerms({ storage }: Store, at: string): readonly RecoveryT
 }
 
 /** Undefined if the store has no backup. */
-export function backupAgeTerms({ backups }: Fleet, { name }: Store): readonly RecoveryTerm[] | undefined {
+export function backupAgeTerms({ backups }: Fleet, { name, engine }: Store): readonly RecoveryTerm[] | undefined {
   const gaps = backups.flatMap((backup, index) => {
     const ms = backup.store === name ? longestGapMs(backup.schedule) : undefined;
-    return ms === undefined ? [] : [{ name: "time since the last backup", ms, from: `backups[${index}].schedule` }];
+    if (ms === undefined) return [];
+    return engine === "postgresql"
+      ? { name: "WAL that isn't archived yet", ms: WAL_ARCHIVE_LAG_MS, from: `backups[${index}]: continuous archiving` }
+      : { name: "time since the last backup", ms, from: `backups[${index}].schedule` };
   });
   const shortest = gaps.toSorted((a, b) => a.ms - b.ms)[0];
   return shortest && [shortest];

@@ -105,9 +105,10 @@ describe("the time until users are served again (R18, R83)", () => {
     expect(recoveryOf("ratings")("data-centre-lost")).toBeUndefined();
   });
 
-  it("of a backup is as old as the schedule allows, without an objective", () => {
-    const restore = recoveryOf("ratings", [['"0 2 * * *"', '"0 */6 * * *"']])("restore-from-backup");
-    expect(restore?.rpo).toMatchObject({ totalMs: 6 * 3_600_000 });
+  it("of a backup loses a minute with PostgreSQL's WAL, and a day with daily dumps, without an objective", () => {
+    const restore = recoveryOf("ratings")("restore-from-backup");
+    expect(restore?.rpo).toMatchObject({ totalMs: 60_000 });
+    expect(recoveryOf("ratings-azure-stack-hub")("restore-from-backup")?.rpo.totalMs).toBe(86_400_000);
     expect(restore?.rpo.met).toBeUndefined();
     // 10 GiB at 100 MB a second, between 15 and 5 minutes.
     expect(restore?.rto.totalMs).toBe(900_000 + 107_374 + 300_000);

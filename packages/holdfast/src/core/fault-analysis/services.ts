@@ -97,7 +97,7 @@ function addIdentity(parts: Parts, { member: { platform, network }, path: place 
     const label = "Azure AD";
     return parts.need({ kind: "identity-provider", name: "azure-ad", label, path, make: "azure", distributed: true });
   }
-  // The host in the firewall's list identifies an AD FS. Without it, each Hub's domain has its own.
+  // Identify the AD FS instance by its host in the egress list. If there is none, assume one instance per Hub domain.
   const named = network.egress.destinations.find(({ purpose }) => purpose === "identity")?.host;
   const host = named ?? `adfs.${hubEndpoints(platform).hub}`;
   return parts.need({ kind: "identity-provider", name: host, label: `AD FS at ${host}`, path });

@@ -5,7 +5,7 @@ import type { Structure } from "./structure.ts";
 import { all, ALWAYS, any, atLeast, NEVER } from "./structure.ts";
 import { majorityOf, writeMajority } from "./write-concern.ts";
 
-/** The servers of each store at each place, as structures of the server alone, in addition to the place. */
+/** Structures of each store's servers. A server needs both its own component and the workers at its place. */
 export class Servers {
   readonly #parts: Parts;
   readonly #fleet: Fleet;
@@ -158,7 +158,7 @@ function mongodbStructure(store: MongodbStore, servers: Servers, places: Places)
   const withData = voting.filter(({ role }) => role === "data");
   const candidates = [...new Set(members.filter(mayBePrimary).map(({ site }) => site))];
   const preferred = preferredSite(members);
-  /** At least this number works and can be reached from a site. */
+  /** At least `count` members are up and reachable from a site. */
   const reached = (count: number, of: readonly (typeof members)[number][], site: SiteName, lost?: SiteName) =>
     atLeast(
       count,
@@ -200,7 +200,7 @@ function mayBePrimary({ role, priority }: MongodbMember): boolean {
   return role === "data" && priority > 0;
 }
 
-/** The first of those with the highest priority. */
+/** Returns the site of the first member with the highest priority. */
 function preferredSite(members: MongodbStore["members"]): SiteName {
   const [first, ...others] = members as readonly [MongodbMember, ...MongodbMember[]];
   return others.reduce((best, member) => (member.priority > best.priority ? member : best), first).site;

@@ -1,11 +1,11 @@
 import { unreachable } from "../../base/index.ts";
 
 /**
- * A formula for what works while enough of its components work. It is monotone: another failure never makes it better. Formulas share parts, so
+ * A Boolean formula that is true while enough components work. It is monotone: another failure never makes it better. Formulas share parts, so
  * they are graphs, and algorithms must remember visited nodes.
  */
 export type Structure =
-  /** A component that exists once, by its index. */
+  /** A single-instance component, by its index. */
   | { readonly kind: "part"; readonly part: number }
   | { readonly kind: "all"; readonly of: readonly Structure[] }
   | { readonly kind: "any"; readonly of: readonly Structure[] }
@@ -13,7 +13,7 @@ export type Structure =
   | Pool
   | { readonly kind: "joint"; readonly joint: Joint; readonly output: 0 | 1 };
 
-/** A minimum number of equal machines in groups. A group works only while its gate does, for example a host. */
+/** A minimum number of identical machines in groups. A group works only while its gate does, for example a host. */
 export interface Pool {
   readonly kind: "pool";
   readonly need: number;
@@ -22,7 +22,7 @@ export interface Pool {
 
 export interface PoolGroup {
   readonly gate: Structure;
-  /** A component that exists `size` times. */
+  /** A component with `size` instances. */
   readonly part: number;
   readonly size: number;
 }

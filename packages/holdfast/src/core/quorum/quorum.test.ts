@@ -34,28 +34,24 @@ const beginning: Setup = {
 const losing: Setup = { ...renewing, acceptors: { a: holding(1), b: holding(1), c: holding(1) }, loser: "b" };
 
 describe("with every interleaving of two proposers, three acceptors, lost messages and crashes", () => {
-  it("every decided value builds on the previous one", { timeout: 60_000 }, () => {
+  it("every decided value builds on the previous one", () => {
     const { conflict, decisions, worlds } = explore(beginning);
     expect({ conflict, decisions }).toEqual({ conflict: undefined, decisions: 2 });
     expect(worlds).toBeGreaterThan(10_000);
   });
 
-  it("a renewal without a prepare phase doesn't conflict with another proposer's change", { timeout: 60_000 }, () => {
+  it("a renewal without a prepare phase doesn't conflict with another proposer's change", () => {
     const { conflict, decisions } = explore(renewing);
     expect({ conflict, decisions }).toEqual({ conflict: undefined, decisions: 3 });
   });
 
-  it(
-    "no decided value is lost when a voter loses its object, and the voter is readmitted",
-    { timeout: 120_000 },
-    () => {
-      const { conflict, decisions } = explore(losing);
-      expect({ conflict, decisions }).toEqual({ conflict: undefined, decisions: 3 });
-    },
-  );
+  it("no decided value is lost when a voter loses its object, and the voter is readmitted", () => {
+    const { conflict, decisions } = explore(losing);
+    expect({ conflict, decisions }).toEqual({ conflict: undefined, decisions: 3 });
+  });
 });
 
-describe("the exploration finds a bug", { timeout: 120_000 }, () => {
+describe("the exploration finds a bug", () => {
   it("when a voter accepts a ballot below its promise", () => {
     const forgetful: typeof vote<string> = (state, request) =>
       request.kind === "accept" && compareBallots(request.ballot, state.promised) < 0

@@ -13,7 +13,7 @@ export type VoteResponses<T> = ReadonlyMap<string, VoteResponse<T>>;
 
 /**
  * Returns the accepted value with the highest ballot. This includes values from voters whose vote doesn't count: the value's proposer had read a
- * majority, so its ballot is valid. Such a voter only can't prove that no newer value exists.
+ * majority, so its ballot is valid. However, such a voter can't prove that no newer value exists.
  */
 export function newest<T>(answers: VoteResponses<T>): Accepted<T> | undefined {
   let best: Accepted<T> | undefined;

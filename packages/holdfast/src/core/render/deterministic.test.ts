@@ -1,16 +1,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { membersOf, parseFleet } from "../spec/index.ts";
+import { membersOf } from "../spec/index.ts";
 import type { Fleet } from "../spec/index.ts";
 import { isInScope, renderFamilies, renderFiles } from "./index.ts";
-import { fleets } from "./testing/examples.ts";
-
-function fleetOf(text: string): Fleet {
-  const parsed = parseFleet(text, "holdfast.yaml");
-  if (!parsed.ok) throw new Error(parsed.error.map(({ message }) => message).join("\n"));
-  return parsed.value;
-}
+import { fleetOf, fleets } from "./testing/examples.ts";
 
 function rendered(fleet: Fleet, sites = membersOf(fleet).map(({ name }) => name), fleetFiles = true) {
   const scope = { families: renderFamilies, sites: new Set(sites), fleetFiles };
@@ -20,15 +14,14 @@ function rendered(fleet: Fleet, sites = membersOf(fleet).map(({ name }) => name)
 describe.each(fleets)("rendering $name with every family", ({ file }) => {
   const text = readFileSync(file, "utf8");
   const fleet = fleetOf(text);
+  const { files, scope } = rendered(fleet);
 
   it("gives the same bytes again, also of a file whose keys stand in another order (R78, R79)", () => {
-    const { files } = rendered(fleet);
-    expect(rendered(fleetOf(text)).files).toEqual(files);
+    expect(rendered(fleet).files).toEqual(files);
     expect(rendered(fleetOf(JSON.stringify(reversed(parse(text))))).files).toEqual(files);
   });
 
   it("gives each path once, none that leaves its folder, and none that a later run would not find again", () => {
-    const { files, scope } = rendered(fleet);
     const paths = files.map(({ path }) => path);
     expect(new Set(paths.map((path) => path.toLowerCase())).size).toBe(paths.length);
     for (const path of paths) {
@@ -39,15 +32,14 @@ describe.each(fleets)("rendering $name with every family", ({ file }) => {
   });
 
   it("gives for one site what it gives for it among all", () => {
-    const all = rendered(fleet).files;
     for (const { name } of membersOf(fleet)) {
       const own = rendered(fleet, [name], false).files;
-      expect(own).toEqual(all.filter(({ path }) => path.split("/")[1] === name));
+      expect(own).toEqual(files.filter(({ path }) => path.split("/")[1] === name));
     }
   });
 
   it("ends each text file with one line's end, and has no carriage return", () => {
-    for (const { path, content } of rendered(fleet).files) {
+    for (const { path, content } of files) {
       expect(content.endsWith("\n"), path).toBe(true);
       expect(content.includes("\r"), path).toBe(false);
     }

@@ -10,7 +10,7 @@ import { pipelinesFamily } from "./pipelines/index.ts";
 import { runbookFamily } from "./runbook/index.ts";
 import type { RenderFamily, RenderedFile } from "./rendered-file.ts";
 
-/** Every family, in the order in which a site is stood up. */
+/** All families, in deployment order. */
 export const renderFamilies: readonly RenderFamily[] = [
   armFamily,
   aksEngineFamily,
@@ -25,11 +25,11 @@ export const renderFamilies: readonly RenderFamily[] = [
 export interface RenderScope {
   readonly families: readonly RenderFamily[];
   readonly sites: ReadonlySet<SiteName>;
-  /** False: only what belongs to one of the sites. */
+  /** Whether to include fleet-wide files in addition to those of the sites. */
   readonly fleetFiles: boolean;
 }
 
-/** The files of a scope with their whole paths, a group at a time. */
+/** Yields the files of a scope with their full paths, one group at a time. */
 export function* renderFiles(fleet: Fleet, { families, sites, fleetFiles }: RenderScope): Generator<RenderedFile[]> {
   for (const family of families) {
     for (const { site, files } of family.render(fleet, sites)) {
@@ -40,11 +40,11 @@ export function* renderFiles(fleet: Fleet, { families, sites, fleetFiles }: Rend
   }
 }
 
-/** Whether a run for this scope would write the file if the fleet still had it: only then is it stale when the run did not. */
+/** True if the path belongs to this scope. Only such files count as stale when a run doesn't write them. */
 export function isInScope(path: string, { families, sites, fleetFiles }: RenderScope): boolean {
   const [family, ...rest] = path.split("/");
   if (!families.some(({ id }) => id === family)) return false;
-  // A site that is no longer in the file goes with the fleet's own files.
+  // Files of a site that was removed from the fleet are treated as fleet-wide files.
   return fleetFiles || sites.has(rest[0] as SiteName);
 }
 

@@ -1,32 +1,32 @@
 import type { Fleet, SiteName } from "../spec/index.ts";
 
 export interface RenderedFile {
-  /** Forward slashes; relative to its family's folder until the registry puts that in front. */
+  /** Path with forward slashes, relative to the family's folder. The registry adds that folder as a prefix. */
   readonly path: string;
   readonly content: string;
-  /** A script: written with the permission to run it. */
+  /** Whether to set the executable bit. */
   readonly executable?: boolean;
 }
 
 /**
- * Files that belong together: those of one site, whose paths begin with `<site>/`, or those of the fleet as a whole, whose paths
- * begin with what no site can be called (`_charts/`, `README.md`), so that each can be rendered, and cleaned up, without the others.
+ * The files of one site (under `<site>/`) or of the whole fleet. Fleet-wide paths, such as `_charts/` and `README.md`,
+ * can't collide with site names, so each group can be rendered and cleaned up independently.
  */
 export interface RenderedGroup {
-  /** A site or the witness; absent: the fleet's. */
+  /** A site or the witness. Undefined for fleet-wide files. */
   readonly site?: SiteName;
   readonly files: readonly RenderedFile[];
 }
 
 /**
- * Artifacts of one kind. A family that has nothing to say about a fleet (no Azure Stack Hub, no pipelines) gives no group. Same
- * fleet, same bytes: no clock, no environment, no order that depends on a hash.
+ * Renders artifacts of one kind, or no groups if the fleet doesn't need them. The output must be deterministic: it
+ * can't depend on the clock, the environment or hash order.
  */
 export interface RenderFamily {
-  /** The name of its folder in the output, and of its folder beside this file. */
+  /** Name of the family's output folder and source folder. */
   readonly id: string;
-  /** What is in the folder, one line. */
+  /** One-line description of the folder's content. */
   readonly what: string;
-  /** A site at a time, so that a thousand sites need no more memory than one; only groups of these sites and the fleet's own. */
+  /** Yields the fleet-wide files and those of the given sites, one group at a time to limit memory use. */
   render(fleet: Fleet, sites: ReadonlySet<SiteName>): Iterable<RenderedGroup>;
 }

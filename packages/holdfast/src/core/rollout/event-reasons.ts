@@ -53,7 +53,7 @@ function timeOf({ lastTimestamp, eventTime }: Event): string {
 /** Reasons for a claim that stays unbound until someone creates a volume or a storage class. */
 const NO_VOLUME =
   /didn't find available persistent volumes|no persistent volumes available|no volume plugin matched|storageclass\S* "[^"]*" not found/;
-/** Other nodes may get room, and have a volume. */
+/** Possibly temporary: a node with a suitable volume may become schedulable. */
 const MAY_PASS = /Insufficient|taint|unschedulable/;
 const NO_VOLUME_MS = 60_000;
 

@@ -28,7 +28,7 @@ export interface ShownField {
   readonly name: string;
   readonly from?: unknown;
   readonly to?: unknown;
-  /** Drift: the value was set by someone else, and applying sets it back. */
+  /** Drift: the value was set by another field manager, and applying reverts it. */
   readonly setBy?: FieldOwner;
 }
 

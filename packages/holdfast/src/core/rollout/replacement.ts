@@ -41,7 +41,7 @@ export function replacementOf(reference: ObjectReference, message: string): Repl
       return {
         isPossible: false,
         keepsDependents: false,
-        reason: `${message}. Kubernetes can't change this in place. Delete the object at a time when the site may be without it (kubectl delete ${commandOf(reference)}), then apply again`,
+        reason: `${message}. Kubernetes can't change this in place. Delete the object when the site can tolerate the interruption (kubectl delete ${commandOf(reference)}), then apply again`,
       };
   }
 }

@@ -31,7 +31,7 @@ function checksum(digits: readonly number[]): number {
   }, 1);
 }
 
-/** Encodes 32 random bytes as a private key of age, `AGE-SECRET-KEY-1...`, like `age-keygen`. https://age-encryption.org/v1 */
+/** Encodes 32 random bytes as an age private key, `AGE-SECRET-KEY-1...`, like `age-keygen`. https://age-encryption.org/v1 */
 export function ageIdentity(secret: Uint8Array): string {
   const name = "age-secret-key-";
   const digits: number[] = [];

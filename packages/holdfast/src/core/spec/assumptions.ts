@@ -27,14 +27,14 @@ export const componentKinds = {
 } as const;
 export type ComponentKind = keyof typeof componentKinds;
 
-/** Values that the organisation knows, instead of our defaults in docs/reference/availability-figures.md. */
+/** User-supplied values that override the defaults in docs/reference/availability-figures.md. */
 export interface Assumptions {
   readonly figures: Readonly<Partial<Record<ComponentKind, Figure>>>;
   /** Peak CPU of the whole application at one site while all sites are up; a CPU quantity. */
   readonly peakCpuPerSite?: string;
 }
 
-/** Mean times between failures and to repair, or the availability; then the default time to repair applies if there is none. */
+/** Either MTBF and MTTR, or an availability with an optional MTTR that overrides the default. */
 export type Figure =
   | { readonly kind: "times"; readonly mtbfMs: number; readonly mttrMs: number }
   | { readonly kind: "availability"; readonly percent: number; readonly mttrMs?: number };

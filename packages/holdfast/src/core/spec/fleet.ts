@@ -65,7 +65,7 @@ export interface Site {
   readonly name: SiteName;
   readonly location: Location;
   readonly platform: Platform;
-  /** Undefined if others built and sized the cluster. */
+  /** Undefined if the cluster is managed externally. */
   readonly cluster?: Cluster;
   readonly network: Network;
   readonly quotas: Quotas;
@@ -120,7 +120,7 @@ export interface Link {
   readonly bandwidthMbps?: number;
 }
 
-/** Helm charts that `holdfast apply` installs below the application. */
+/** Helm charts that `holdfast apply` installs as prerequisites of the application. */
 export interface Addons {
   readonly install: readonly AddonName[];
   /** Folder with the chart archives, relative to the fleet file. */
@@ -312,7 +312,7 @@ export interface PostgresqlStore {
   /** Whether a primary without a standby accepts writes. */
   readonly whenAlone: "continue" | "block";
   readonly failback: "automatic" | "approved";
-  /** How long a returned site must have been in sync before automatic failback makes it primary again. */
+  /** How long a recovered site must have been in sync before automatic failback makes it primary again. */
   readonly soakMs: number;
   readonly lease: { readonly renewMs: number; readonly ttlMs: number; readonly fenceMarginMs: number };
 }

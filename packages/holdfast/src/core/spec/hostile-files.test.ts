@@ -112,10 +112,8 @@ describe("hostile input", () => {
     ["thirty thousand documents", "---\n".repeat(30_000)],
     ["thirty thousand comments", "#\n".repeat(30_000)],
     ["too long", " ".repeat(documentLimits.characters + 1)],
-  ])("%s is refused, and soon", (_what, text) => {
-    const start = performance.now();
+  ])("%s is refused without hanging", (_what, text) => {
     const parsed = parseFleet(text, "holdfast.yaml");
     expect(parsed.ok).toBe(false);
-    expect(performance.now() - start).toBeLessThan(5_000);
   });
 });

@@ -18,7 +18,7 @@ export {
   rangeContains,
   rangesOverlap,
 } from "./addresses.ts";
-export { longestGapMs } from "./schedule.ts";
+export { longestGapMs, WAL_ARCHIVE_LAG_MS } from "./schedule.ts";
 export type { ControlledFleet, ControlledMember } from "./controlled-fleet.ts";
 export { membersOf } from "./members.ts";
 export type { Member } from "./members.ts";

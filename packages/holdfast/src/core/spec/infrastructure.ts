@@ -1,7 +1,7 @@
 /** Infrastructure of a site: the platform, the cluster, its network and quotas. */
 export type Platform = KubernetesPlatform | AzureStackHub;
 
-/** Any conformant cluster, built and upgraded by others. */
+/** Any conformant cluster, managed outside holdfast. */
 export interface KubernetesPlatform {
   readonly kind: "kubernetes";
   /** Name for display, for example `k3s` or `OpenShift`. */

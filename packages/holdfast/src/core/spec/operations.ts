@@ -18,7 +18,7 @@ export interface Backup {
   readonly external: readonly ExternalBackupTarget[];
   /** Cron schedule for test restores of a backup at another site. */
   readonly rehearsal?: string;
-  /** Queries that a test restore runs, with their expected answers. */
+  /** Queries that a test restore runs, with their expected results. */
   readonly checks?: readonly { readonly query: string; readonly expect: string | number | boolean }[];
 }
 
@@ -65,7 +65,7 @@ export interface Delivery {
 export interface Access {
   readonly secrets: { readonly kind: "kubernetes" | "azure-key-vault" | "hashicorp-vault"; readonly vault?: string };
   readonly groups: readonly Group[];
-  /** Public keys of age (`age1...`) that can decrypt the output of AKS Engine, which contains all keys of a cluster. */
+  /** age public keys (`age1...`) whose owners can decrypt the output of AKS Engine, which contains all keys of a cluster. */
   readonly stateRecipients: readonly string[];
 }
 

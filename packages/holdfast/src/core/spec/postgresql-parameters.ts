@@ -4,6 +4,7 @@
  */
 const OWNED: readonly (readonly [names: string, reason: string])[] = [
   ["synchronous_commit synchronous_standby_names", "acknowledged writes could be lost"],
+  ["client_min_messages", "it can hide the warning that a commit exists at only one site"],
   [
     "fsync full_page_writes wal_sync_method data_sync_retry ignore_ zero_damaged_pages",
     "a crash could corrupt the data",

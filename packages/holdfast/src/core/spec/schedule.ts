@@ -13,7 +13,7 @@ export function isSchedule(text: string): boolean {
   }
 }
 
-/** Names of the IANA database. Unlike JavaScript, Kubernetes distinguishes upper and lower case. */
+/** Checks an IANA time zone name. Unlike JavaScript, Kubernetes is case-sensitive. */
 export function isTimeZone(text: string): boolean {
   try {
     const { timeZone } = new Intl.DateTimeFormat("en", { timeZone: text }).resolvedOptions();
@@ -53,3 +53,6 @@ function runsOn({ day, month, dayOfWeek, starDOM, starDOW }: CronPattern, dayNum
 function longestStep(values: readonly number[]): number {
   return Math.max(0, ...values.slice(1).map((value, index) => value - (values[index] ?? value)));
 }
+
+/** Between scheduled backups, PostgreSQL stores archive their WAL continuously. An archive that lacks older commits is reported as behind (`TICKS.behind` in the agent's archiver.ts). */
+export const WAL_ARCHIVE_LAG_MS = 60_000;

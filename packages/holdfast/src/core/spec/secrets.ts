@@ -17,11 +17,11 @@ const secretShapes: readonly { readonly what: string; readonly pattern: RegExp }
   },
   { what: "an Azure DevOps token", pattern: /\b[A-Za-z0-9]{75,77}AZDO[A-Za-z0-9]{4}\b/g },
   { what: "a Google API key", pattern: /\bAIza[A-Za-z0-9_-]{35}\b/g },
-  { what: "a token of HashiCorp Vault", pattern: /\bhv[sbr]\.[A-Za-z0-9_-]{24,300}/g },
+  { what: "a HashiCorp Vault token", pattern: /\bhv[sbr]\.[A-Za-z0-9_-]{24,300}/g },
   { what: "an npm token", pattern: /\bnpm_[A-Za-z0-9]{36}\b/g },
   { what: "a Docker Hub token", pattern: /\bdckr_[a-z]{3}_[A-Za-z0-9_-]{20,100}/g },
   { what: "a Stripe key", pattern: /\b[sr]k_live_[A-Za-z0-9]{20,250}/g },
-  { what: "a private key of age", pattern: /\bAGE-SECRET-KEY-1[A-Z0-9]{50,70}/g },
+  { what: "an age private key", pattern: /\bAGE-SECRET-KEY-1[A-Z0-9]{50,70}/g },
   { what: "a GitLab token", pattern: /\bglpat-[A-Za-z0-9_-]{20,255}/g },
   { what: "a Slack token", pattern: /\bxox[abprs]-[A-Za-z0-9-]{10,255}/g },
   { what: "an Azure storage key", pattern: /((?:AccountKey|SharedAccessKey)=)[A-Za-z0-9+/=]{20,200}/gi },
@@ -120,7 +120,7 @@ function secretsInText({ file, text }: SourceDocument): Problem[] {
       found.set(line, {
         code: "secret-in-plain-text",
         message: `this looks like ${what}`,
-        hint: "Remove it here, and replace the secret itself, because it may have been read.",
+        hint: "Remove it here, and rotate the secret, because it may have leaked.",
         at: {
           file,
           line,
@@ -171,7 +171,7 @@ function secretProblem(document: SourceDocument, path: Path, what: string): Prob
   return {
     code: "secret-in-plain-text",
     message: `this looks like ${what}`,
-    hint: "Move it to a Kubernetes Secret, refer to that under `secrets`, and replace the secret itself, because it may have been read.",
+    hint: "Move it to a Kubernetes Secret, refer to that under `secrets`, and rotate the secret, because it may have leaked.",
     at: document.positionOf(path, path.at(-2) === "configuration" ? "key" : "value"),
     path: formatPath(path),
   };

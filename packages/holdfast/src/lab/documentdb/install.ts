@@ -130,7 +130,7 @@ async function missingLibraries(root: string): Promise<readonly string[]> {
   return [...missing];
 }
 
-/** The loader of the C library and the folder of the libraries are named after the processor. */
+/** Finds the dynamic loader and the library folder, whose names depend on the architecture. */
 async function findLoader(root: string): Promise<{ readonly loader: string; readonly libraries: string }> {
   for (const folder of (await readdir(join(root, "usr/lib"))).filter((name) => name.endsWith("-linux-gnu"))) {
     const libraries = join(root, "usr/lib", folder);

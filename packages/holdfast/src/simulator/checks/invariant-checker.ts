@@ -104,12 +104,15 @@ export class InvariantChecker implements DatabaseWatcher {
       );
   }
 
-  /** Checks that old primaries are fenced. Call it regularly. */
+  /** Checks that old primaries are fenced, and that new ones don't serve too early. Call it regularly. */
   look(): void {
     const nowMs = this.#options.nowMs();
     for (const [name, agent] of this.#options.databases) {
       const { server, writableUntilMs } = agent;
       const { gate } = server.process;
+      // Replay isn't simulated. A real server may be replaying acknowledged writes until its promotion ends.
+      if (server.promoting && server.admitsApplication)
+        this.fail("stale-read", `the database of ${name} accepts reads during its promotion`);
       if (!server.isWritable || !gate.isOpen || nowMs - gate.openedMs < FENCE_MS) continue;
       if (writableUntilMs !== undefined && agent.nowMs > writableUntilMs + FENCE_MS)
         this.fail("not-fenced", `the database of ${name} is writable after its lease expired`);

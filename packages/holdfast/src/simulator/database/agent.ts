@@ -88,7 +88,7 @@ export class SimulatedAgent {
   /** Crashes only the server. The agent restarts it. */
   crash(reason: string): void {
     if (this.server.state === "stopped") return;
-    this.#ports.note(`the database ends: ${reason}`);
+    this.#ports.note(`the database crashes: ${reason}`);
     this.#cancel();
     this.server.end(true);
     this.#startNextStep();

@@ -19,7 +19,7 @@ const STEP_MS = {
   prepare: 8,
 };
 
-/** A step that has begun. */
+/** A step in progress. */
 interface Running {
   readonly ms: number;
   /** Called when the step ends. Returns the reason of a failure, or undefined. */
@@ -150,7 +150,11 @@ export class Steps {
   }
 
   #admitsApplication(): boolean {
-    return this.#ports.rules.admitsApplication(this.desired, this.#newestWrites === "received");
+    return this.#ports.rules.admitsApplication(this.desired, {
+      servesReads: this.#newestWrites === "received",
+      // The worst case: replay lasts until the promotion ends.
+      isReplaying: this.server.inRecovery,
+    });
   }
 
   #recordNewestWrites(): void {
@@ -181,7 +185,7 @@ export class Steps {
     const { server } = this;
     this.cloning = false;
     const upstream = this.reach();
-    if (upstream?.history === undefined || server.diskFull) return "cloning the upstream: it cannot be reached";
+    if (upstream?.history === undefined || server.diskFull) return "cloning the upstream: host unreachable";
     this.#ports.note(`cloned ${upstream.name}`);
     // A simulated disk never returns to an older state.
     const keepsOld = this.#ports.rules.mustSetAside(this.#newestWrites, { site: upstream.name, hasReplayed: true });

@@ -38,7 +38,7 @@ export class Scheduler {
     return new CancellableEvent(event);
   }
 
-  /** Requests a drain. Call it after resolving a promise that a program waits for, or after calling code of a program. */
+  /** Requests a drain. Call it after resolving a promise that a program waits for, or after calling into a simulated program. */
   stir(): void {
     this.#stirred = true;
   }

@@ -136,7 +136,7 @@ export class ClusterAccess implements Cluster {
     }
   }
 
-  /** Lists objects and then receives changes until the watch ends. Returns the reason of the end. */
+  /** Lists objects, then watches them. Returns why the watch ended. */
   async #watch(
     query: ListQuery,
     onChange: (objects: readonly Manifest[]) => void,
@@ -215,7 +215,7 @@ export class ClusterAccess implements Cluster {
     if (erring && random.chance(erring.share)) {
       // In half of the errors the request is executed first, because a failing API server may have written already.
       if (random.chance(0.5)) attempt(() => act(maps));
-      const message = `the API server of ${machine.name} is with errors`;
+      const message = `the API server of ${machine.name} returned an error`;
       this.#reply(answer, () => answer.fail(new ClusterError(erring.code, message)));
       return;
     }

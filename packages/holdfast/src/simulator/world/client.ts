@@ -12,7 +12,7 @@ export interface ClientWorld {
   readonly checker: InvariantChecker;
 }
 
-/** Probability that a request goes to another database than the one that responded last. This detects old primaries that still respond. */
+/** Probability that a request goes to a different database than the last one that responded. This detects stale primaries. */
 const ELSEWHERE = 0.15;
 const READS = 0.3;
 

@@ -82,7 +82,7 @@ export class Network {
 
   #way(from: string, to: string): Way {
     const way = this.#ways.get(from)?.get(to);
-    if (way === undefined) throw new Error(`there is no way from ${from} to ${to}`);
+    if (way === undefined) throw new Error(`there is no route from ${from} to ${to}`);
     return way;
   }
 }

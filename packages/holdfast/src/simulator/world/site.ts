@@ -116,7 +116,7 @@ export class DataSite {
       log: this.#log(),
     };
     scheduler.stir();
-    // Never abort the signal. A killed pod can't shut down regularly, which is the harder case.
+    // Never abort the signal: a killed pod gets no graceful shutdown, which is the harder case.
     const failed = (error: unknown): void => {
       if (!process.gate.isDead) programFailed(name, error);
     };
@@ -139,7 +139,7 @@ export class DataSite {
       ]),
     );
     return {
-      connect: (voter) => connections.get(voter) ?? Promise.reject(new Error(`${voter} is no voter`)),
+      connect: (voter) => connections.get(voter) ?? Promise.reject(new Error(`${voter} isn't a voter`)),
     };
   }
 

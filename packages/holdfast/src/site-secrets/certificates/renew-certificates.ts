@@ -2,6 +2,7 @@ import { statusConfigMap, statusIn } from "../../api-contract/index.ts";
 import type { StoreStatus } from "../../api-contract/index.ts";
 import { HoldfastError } from "../../base/index.ts";
 import type { Clock } from "../../base/index.ts";
+import { backupsAt } from "../../core/render/kubernetes/index.ts";
 import { describeCertificate } from "../../../../postgres-agent/src/tls.ts";
 import { dataOf, decode, isMadeHere } from "../held-secret.ts";
 import type { SiteSession } from "../site-session.ts";
@@ -12,10 +13,10 @@ import type { StoreCertificates } from "./store-certificates.ts";
 export interface RenewalOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** How long a server may take to use a changed Secret. */
+  /** Time allowed for a server to load a changed Secret. */
   readonly stepTimeoutMs: number;
   readonly tell: (text: string) => void;
-  /** Asks the cluster to bring changed Secrets to a store's pod now. */
+  /** Triggers an immediate refresh of the Secrets in a store's pods. */
   readonly hurry: (session: SiteSession, store: string, reason: string) => Promise<void>;
 }
 
@@ -62,15 +63,12 @@ export async function renewCertificates(
   );
 }
 
-/** An unreachable server may use any of the authorities, so none can be removed. */
+/** An unreachable database or backup volume may use any of the authorities, so none can be removed. */
 function refuseLostServers(sessions: readonly SiteSession[]): void {
-  const lost = sessions.find(
-    (session) =>
-      session.problem() !== undefined &&
-      session.site.fleet.stores.some(
-        (store) => store.engine === "postgresql" && store.sites.includes(session.site.name),
-      ),
-  );
+  const hasServer = ({ site }: SiteSession) =>
+    backupsAt(site).length > 0 ||
+    site.fleet.stores.some((store) => store.engine === "postgresql" && store.sites.includes(site.name));
+  const lost = sessions.find((session) => session.problem() !== undefined && hasServer(session));
   if (lost === undefined) return;
   throw new HoldfastError([
     {
@@ -123,7 +121,7 @@ async function untilUsed(
     const [first] = slow;
     if (first === undefined) return;
     const sites = slow.map(({ server }) => server.site).join(", ");
-    const reason = `${first.store}: the database at ${sites} loads the new certificates`;
+    const reason = `${first.store}: the database at ${sites} is loading the new certificates`;
     if (!told.has(reason)) {
       tell(reason);
       await Promise.all(slow.map(({ session, store }) => hurry(session, store, clock.wallTime().toISOString())));

@@ -8,15 +8,15 @@ import type { ServerIdentity } from "./issue-certificates.ts";
 
 export const AUTHORITIES = "ca.crt";
 
-/** The certificate of one store's server at one site, and the Secrets that tell clients which authorities to trust. */
+/** The certificate of a store's server at one site, and the Secrets with the CAs that clients trust. */
 export interface StoreCertificates {
   readonly session: SiteSession;
   readonly store: string;
   readonly secret: RequiredSecret;
   readonly server: ServerIdentity;
-  /** False where a site only keeps backups: the certificate is for a server on restored data. */
+  /** False if the site only keeps backups. The certificate is then for a restored server. */
   readonly isInStore: boolean;
-  /** With certificate, key and authority; undefined: there is none yet. */
+  /** The Secret with the certificate, key and CA, or undefined if it doesn't exist yet. */
   readonly held: KubernetesObject | undefined;
   readonly trusting: readonly KubernetesObject[];
 }

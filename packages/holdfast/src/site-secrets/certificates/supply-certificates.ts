@@ -10,16 +10,16 @@ import { authoritiesOf, readCertificates, trust } from "./store-certificates.ts"
 const ROUNDS_MAX = 10;
 
 /**
- * Makes a certificate for each database server that has none or an expired one, and lets all sites trust its authority. A certificate that a person or
- * cert-manager supplies stays, and its authority (`ca.crt`) is trusted, too. A site that can't be reached gets what it lacks with the next call.
+ * Issues missing or expired server certificates, and distributes their CA to all sites. Certificates from users or cert-manager are kept, and
+ * their CA (`ca.crt`) is trusted too. Unreachable sites are updated by the next call.
  */
 export async function supplyCertificates(sessions: readonly SiteSession[], clock: Clock): Promise<void> {
   await makeCertificates(sessions, clock, (held, now) => held === undefined || isExpired(held, now));
 }
 
 /**
- * Replaces expired certificates at once, without the steps of a rotation: no client accepts them any more, and their servers can't report that they use a
- * new one, because the controllers refuse them, too.
+ * Replaces expired certificates immediately, without a staged rotation. Clients already reject them. So do the controllers, so the servers
+ * couldn't confirm the stages.
  */
 export async function replaceExpiredCertificates(sessions: readonly SiteSession[], clock: Clock): Promise<void> {
   await makeCertificates(sessions, clock, isExpired);

@@ -10,9 +10,9 @@ import { isStartedWith, restartedWith } from "./workloads.ts";
 /** A store's Secrets at one site, and the workloads that use them. */
 export interface SiteState {
   readonly site: SiteName;
-  /** The application's and the system's, in the same order at each site. */
+  /** The application and system Secrets, in the same order at each site. */
   readonly secrets: readonly { readonly secret: RequiredSecret; readonly held: KubernetesObject }[];
-  /** The state that the site's database server reports to accept. */
+  /** The rotation state that the site's database server has loaded. */
   readonly accepted: string | undefined;
   /** Workloads whose pods log in with the Secrets. */
   readonly workloads: readonly { readonly object: KubernetesObject; readonly isReady: boolean }[];
@@ -44,14 +44,14 @@ export function planRotation(sites: readonly SiteState[], begin: NewRotation, ma
   if (slow.length > 0)
     return {
       kind: "wait",
-      reason: `the database at ${slow.map(({ site }) => site).join(", ")} loads the new values`,
+      reason: `the database at ${slow.map(({ site }) => site).join(", ")} is loading the new values`,
     };
   if (isOver) {
     if (!mayBegin) return { kind: "done" };
     return firstLaggard(sites, firstState(current, begin), begin.random) ?? { kind: "done" };
   }
   const { phase, scope } = parseState(current);
-  // An agent's token is used by the controller alone, which reads it again when it connects.
+  // Only the controller uses the agent's token, and it reloads the token when it connects.
   if (phase === 2 && scope !== "tokens") {
     const restart = nextRestart(sites, current);
     if (restart !== undefined) return restart;
@@ -85,14 +85,14 @@ function firstLaggard(sites: readonly SiteState[], state: string, random: () => 
   return undefined;
 }
 
-/** One site after another: the others serve users meanwhile. */
+/** Restarts one site at a time, so that the others keep serving users. */
 function nextRestart(sites: readonly SiteState[], state: string): RotationStep | undefined {
   for (const { site, workloads } of sites) {
     const old = workloads.find(({ object }) => !isStartedWith(object, state));
     if (old !== undefined) return { kind: "restart", site, manifest: restartedWith(old.object, state) };
     const rolling = workloads.find(({ isReady }) => !isReady);
     if (rolling !== undefined)
-      return { kind: "wait", reason: `${rolling.object.metadata.name} at ${site} restarts with the new password` };
+      return { kind: "wait", reason: `${rolling.object.metadata.name} at ${site} is restarting with the new password` };
   }
   return undefined;
 }

@@ -8,7 +8,7 @@ import { isConflict } from "../site-session.ts";
 import type { SiteSession } from "../site-session.ts";
 import { loginAt, openSite } from "../voter-login.ts";
 
-/** A second account with the same permissions, for as long as the first is being replaced. */
+/** Temporary service account with the same permissions, used while the main one is replaced. */
 const BRIDGE = `${VOTER_NAME}-next`;
 /** Annotation with the UID of the service account that is being replaced. */
 const REPLACES = "holdfast.dev/replaces";
@@ -27,7 +27,7 @@ export async function rotateLogin(
   const hand = async (secret: string): Promise<void> => {
     const login = await loginAt(voter, exchange.clock, secret);
     for (const session of [voter, ...peers]) refuseUnreachable(session);
-    if (login === undefined) throw new Error(`${voter.site.name}: ${secret} was not filled`);
+    if (login === undefined) throw new Error(`${voter.site.name}: ${secret} has no token`);
     await Promise.all(peers.map((peer) => putLogins(peer, new Map([[voter.site.name, login]]), exchange)));
     peers.forEach(refuseUnreachable);
   };
@@ -49,7 +49,7 @@ export async function rotateLogin(
   refuseUnreachable(voter);
 }
 
-/** A site would lose its vote: its old login ends, and the new one can't be written to a Secret that belongs to a person or a vault. */
+/** Rejects logins that a user or a vault manages. The old login would be revoked and the new one couldn't be stored, so the site couldn't vote. */
 export async function refuseSuppliedLogins(session: SiteSession): Promise<void> {
   const [name] = await suppliedLogins(session);
   refuseUnreachable(session);
@@ -57,8 +57,8 @@ export async function refuseSuppliedLogins(session: SiteSession): Promise<void> 
   throw new HoldfastError([
     {
       code: "rotation-blocked",
-      message: `${session.site.name}: the Secret ${name} wasn't made by holdfast, so its login can't be renewed`,
-      hint: "No login was changed. Renew the login where the Secret's values are kept, in your vault or by hand.",
+      message: `${session.site.name}: the Secret ${name} wasn't created by holdfast, so its login can't be renewed`,
+      hint: "No login was changed. Renew it in your vault or by hand.",
     },
   ]);
 }

@@ -13,7 +13,7 @@ export interface RotateSecretsOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly chooseServerName: ChooseServerName;
-  /** A value that can't be guessed, in URL-safe characters. */
+  /** Returns a cryptographically random, URL-safe value. */
   readonly random: () => string;
   /** Stores whose passwords and tokens are renewed. */
   readonly stores: readonly PostgresqlStore[];
@@ -46,7 +46,7 @@ export async function rotateSecrets(sites: readonly SecretsSite[], options: Rota
     // The interrupted rotation may already have restarted the application, which must still load the new authority.
     for (const store of interrupted) await rotateStore(sessions, store, options);
     const names = stores.map(({ name }) => name);
-    // New passwords restart the application anyway, which certificates need, too.
+    // The password rotation restarts the application, which also makes it load the new CA.
     await renewCertificates(sessions, names, { ...options, hurry }, renewStores);
     tell(`${names.join(", ")}: certificates renewed`);
   }

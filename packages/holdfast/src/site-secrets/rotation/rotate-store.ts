@@ -20,7 +20,7 @@ export interface RotateOptions {
   readonly signal: AbortSignal;
   readonly random: () => string;
   readonly scope: Scope;
-  /** How long one step may take; a cluster brings a changed Secret to its pods within two minutes. */
+  /** Timeout for each step. A changed Secret may take two minutes to reach its pods. */
   readonly stepTimeoutMs: number;
   readonly tell: (text: string) => void;
 }
@@ -64,7 +64,7 @@ export async function rotateStore(
   }
 }
 
-/** True if a rotation was interrupted. Throws a HoldfastError if one couldn't be completed, before anything is changed. */
+/** True if a rotation was interrupted. Throws a HoldfastError, before any change, if a rotation isn't possible. */
 export async function isInterrupted(
   sessions: readonly SiteSession[],
   store: PostgresqlStore,
@@ -103,8 +103,8 @@ async function observe(session: SiteSession, store: PostgresqlStore): Promise<Si
       if (!isMadeHere(held))
         throw problem({
           code: "rotation-blocked",
-          message: `${site}: the Secret ${namespace}/${name} wasn't made by holdfast, so its passwords stay as they are`,
-          hint: "Change them where they are kept, in your vault or by hand.",
+          message: `${site}: the Secret ${namespace}/${name} wasn't created by holdfast, so its passwords can't be renewed`,
+          hint: "Change them in your vault or by hand.",
         });
       return { secret, held };
     }),
@@ -172,7 +172,7 @@ function refuseFixedUsers(states: readonly SiteState[], store: PostgresqlStore, 
   throw problem({
     code: "rotation-blocked",
     message: `${kind} ${metadata.name} takes the password from the Secret ${application}, but not the user name`,
-    hint: `A new password belongs to another user. Take the keys \`username\` and \`password\`, or \`uri\`, from the Secret.`,
+    hint: `A rotation also changes the user name. Use the keys \`username\` and \`password\`, or \`uri\`, from the Secret.`,
   });
 }
 

@@ -62,7 +62,7 @@ export function advance(secret: RequiredSecret, data: SecretData, state: string,
   return { ...kept, ...compose(secret.keys, kept) };
 }
 
-/** The same state at another site: its own addresses, everything else equal. */
+/** Copies a Secret's data for another site, with that site's addresses. */
 export function copyTo(secret: RequiredSecret, data: SecretData): SecretData {
   return { ...data, ...compose(secret.keys, data) };
 }

@@ -1,6 +1,6 @@
 import type { KubernetesObject, Manifest } from "../../ports/index.ts";
 
-/** Names the rotation whose values a workload's pods were started with. */
+/** Annotation with the rotation that a workload's pods were started with. */
 const STARTED_WITH = "holdfast.dev/secrets";
 
 export const workloadKinds = ["Deployment", "StatefulSet", "DaemonSet"].map((kind) => ({
@@ -29,7 +29,10 @@ function containersOf(workload: KubernetesObject): readonly Container[] {
   return [...containers, ...initContainers];
 }
 
-/** Environment variables keep the value that a Secret had when the pod started. Mounted files follow it, but few programs read them again. */
+/**
+ * True if the workload uses the Secret and so needs a restart. Environment variables are fixed at startup, and few programs reload mounted
+ * files.
+ */
 export function uses(workload: KubernetesObject, secret: string): boolean {
   return new RegExp(`"(name|secretName)":"${secret}"`).test(JSON.stringify(templateOf(workload).spec ?? {}));
 }
@@ -49,7 +52,7 @@ export function isStartedWith(workload: KubernetesObject, state: string): boolea
   return templateOf(workload).metadata?.annotations?.[STARTED_WITH] === state;
 }
 
-/** The workload's own rolling update then replaces its pods, a few at a time. */
+/** Returns the workload with an annotation that triggers a rolling update. */
 export function restartedWith(workload: KubernetesObject, state: string): Manifest {
   const template = templateOf(workload);
   const annotations = { ...template.metadata?.annotations, [STARTED_WITH]: state };

@@ -12,7 +12,7 @@ export type Authenticate = (request: SecureRequest) => User;
 
 /** Client certificates (CN is the user, O the groups), then bearer tokens, and otherwise anonymous. Throws 401 for invalid credentials. */
 export function authentication(tokens: ServiceAccountTokens): Authenticate {
-  /** A connection's certificate does not change, and reading it costs more than a small request. */
+  /** Caches the user per connection, because parsing a certificate costs more than a small request. */
   const bySocket = new WeakMap<object, User | "none">();
 
   return (request) => {

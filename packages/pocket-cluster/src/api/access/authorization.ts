@@ -10,7 +10,7 @@ export type Attempt =
       readonly kind: "resource";
       readonly verb: string;
       readonly group: string;
-      /** With its subresource: "pods/log". */
+      /** Includes the subresource, such as "pods/log". */
       readonly resource: string;
       readonly namespace?: string;
       readonly name?: string;
@@ -28,7 +28,7 @@ export interface PolicyRule {
 
 export interface Authorizer {
   allows(user: User, attempt: Attempt): boolean;
-  /** Every rule that holds for the user, in the cluster and in `namespace`. */
+  /** Returns all rules that apply to the user, cluster-wide and in `namespace`. */
   rulesFor(user: User, namespace: string | undefined): readonly PolicyRule[];
 }
 
@@ -60,7 +60,7 @@ export function roleBasedAuthorizer(store: ObjectStore): Authorizer & { close():
   let policy: Policy | undefined;
   const ends = ["roles", "rolebindings", "clusterroles", "clusterrolebindings"].map((resource) => {
     const type = store.findType(RBAC, "v1", resource);
-    if (type === undefined) throw new Error(`the store serves no ${resource}.${RBAC}`);
+    if (type === undefined) throw new Error(`the store doesn't serve ${resource}.${RBAC}`);
     return store.watch(type, { resourceVersion: store.resourceVersion() }, () => (policy = undefined));
   });
 
@@ -111,7 +111,7 @@ function rulesOf(role: KubeObject): readonly PolicyRule[] {
   return (role["rules"] ?? []) as readonly PolicyRule[];
 }
 
-/** An aggregated role has the rules of those that its selectors name; a real cluster's controller copies them into it. */
+/** Returns a role's rules, resolving aggregation on demand. In Kubernetes, a controller copies the aggregated rules. */
 function clusterRoleRules(role: KubeObject, all: readonly KubeObject[]): readonly PolicyRule[] {
   const aggregation = role["aggregationRule"] as
     { readonly clusterRoleSelectors?: readonly LabelSelector[] } | undefined;
@@ -135,7 +135,7 @@ function isSubject(user: User, subject: Subject): boolean {
   }
 }
 
-/** As `k8s.io/component-helpers` and the RBAC authorizer of a real server match one rule. */
+/** Matches one rule, like `k8s.io/component-helpers` and Kubernetes' RBAC authorizer. */
 export function ruleAllows(rule: PolicyRule, attempt: Attempt): boolean {
   if (!includesOrAny(rule.verbs, attempt.verb)) return false;
   if (attempt.kind === "path")
@@ -157,7 +157,7 @@ function pathMatches(pattern: string, path: string): boolean {
   return pattern === "*" || pattern === path || (pattern.endsWith("*") && path.startsWith(pattern.slice(0, -1)));
 }
 
-/** The 403 of a real server. */
+/** Returns the same 403 error as Kubernetes. */
 export function forbidden(user: User, attempt: Attempt): ApiError {
   if (attempt.kind === "path") {
     return new ApiError(

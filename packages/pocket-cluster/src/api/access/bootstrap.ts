@@ -160,7 +160,7 @@ interface Initial {
 
 function ensure(store: ObjectStore, object: Initial): void {
   const type = store.findKind(object.apiVersion, object.kind);
-  if (type === undefined) throw new Error(`the store serves no ${object.apiVersion} ${object.kind}`);
+  if (type === undefined) throw new Error(`the store doesn't serve ${object.apiVersion} ${object.kind}`);
   try {
     store.create(type, undefined, object, { fieldManager: "kube-apiserver" });
   } catch (error) {

@@ -5,7 +5,7 @@ import type { Authorizer } from "./authorization.ts";
 import { authenticated } from "./user.ts";
 import type { User } from "./user.ts";
 
-/** `kubectl --as`: the user that the Impersonate-* headers name, if the caller may impersonate it. */
+/** Returns the user from the Impersonate-* headers (`kubectl --as`), if the caller may impersonate it. */
 export function impersonated(headers: IncomingHttpHeaders, user: User, authorizer: Authorizer): User {
   const name = headers["impersonate-user"];
   const groups = listOf(headers["impersonate-group"]);

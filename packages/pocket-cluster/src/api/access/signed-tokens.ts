@@ -35,7 +35,7 @@ export function signedTokens<Claims>(key: KeyObject): SignedTokens<Claims> {
         Buffer.from(signature, "base64url"),
       );
       if (!isGenuine) return undefined;
-      // We signed it, so it has the shape that we gave it.
+      // The cast is safe, because the signature proves that we issued the token.
       const claims = JSON.parse(Buffer.from(payload, "base64url").toString()) as Claims;
       if (verified.size >= VERIFIED_MAX) verified.delete(verified.keys().next().value ?? "");
       verified.set(token, claims);

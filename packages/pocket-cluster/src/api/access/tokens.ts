@@ -6,7 +6,7 @@ import type { User } from "./user.ts";
 
 /** The issuer and the default audience of service-account tokens. */
 export const ISSUER = "https://kubernetes.default.svc.cluster.local";
-/** Claims of tokens in a Secret. */
+/** Issuer of the tokens stored in Secrets. */
 const SECRET_ISSUER = "kubernetes/serviceaccount";
 
 interface TokenRequest {
@@ -14,7 +14,7 @@ interface TokenRequest {
   readonly serviceAccount: string;
   /** Default: the API server's. */
   readonly audiences?: readonly string[];
-  /** Default one hour; at least ten minutes, as the TokenRequest API wants it. */
+  /** Defaults to one hour. The TokenRequest API requires at least ten minutes. */
   readonly expirationSeconds?: number;
   /** The token is valid only while this pod exists. */
   readonly pod?: { readonly name: string; readonly uid: string };
@@ -77,7 +77,7 @@ export function serviceAccountTokens(key: KeyObject, store: ObjectStore, now: ()
 
   const find = (resource: string, namespace: string, name: string): KubeObject => {
     const type = store.findType("", "v1", resource);
-    if (type === undefined) throw new Error(`the store serves no ${resource}`);
+    if (type === undefined) throw new Error(`the store doesn't serve ${resource}`);
     return store.get({ type, namespace, name });
   };
   const findIfThere = (resource: string, namespace: string, name: string): KubeObject | undefined => {

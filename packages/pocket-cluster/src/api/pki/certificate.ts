@@ -19,7 +19,7 @@ export interface CertificateRequest {
   readonly usage: "authority" | "server" | "client";
   /** DNS names and IP addresses. */
   readonly alternativeNames?: readonly string[];
-  /** Absent: the certificate signs itself. */
+  /** Omit for a self-signed certificate. */
   readonly issuer?: { readonly subject: Subject; readonly key: KeyObject };
 }
 
@@ -37,7 +37,7 @@ const OID = {
   clientAuthentication: "1.3.6.1.5.5.7.3.2",
 };
 
-/** Makes a P-256 key and an X.509 v3 certificate for it (RFC 5280, signed as RFC 5758 says). Takes about a millisecond. */
+/** Creates a P-256 key and an X.509 v3 certificate (RFC 5280, RFC 5758). Takes about a millisecond. */
 export function createCertificate(request: CertificateRequest): KeyPair {
   const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const issuer = request.issuer ?? { subject: request.subject, key: privateKey };
@@ -115,7 +115,7 @@ function ipv6Bytes(address: string): Buffer {
   return Buffer.from(words.flatMap((word) => [word >> 8, word & 0xff]));
 }
 
-/** RFC 5280 4.2.1.2 (1), over the whole key information: any stable digest will do, it only has to match the issuer's. */
+/** Like RFC 5280 4.2.1.2 (1), but hashes the whole key info. Any stable digest works if it matches the issuer's. */
 function keyIdentifier(key: KeyObject): Buffer {
   return createHash("sha1")
     .update(key.export({ type: "spki", format: "der" }))

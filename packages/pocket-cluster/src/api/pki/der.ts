@@ -1,13 +1,13 @@
 /**
- * The few DER encodings (ITU-T X.690) that an X.509 certificate needs. Everything is a tag, a length and content; only encoding
- * is here, since Node's own `X509Certificate` reads certificates.
+ * Encodes the subset of DER (ITU-T X.690) that X.509 certificates need: each value is a tag, a length and content.
+ * Node's `X509Certificate` handles decoding.
  */
 function tagged(tag: number, ...content: readonly Uint8Array[]): Buffer {
   const body = Buffer.concat(content);
   return Buffer.concat([Buffer.from([tag]), lengthOf(body.length), body]);
 }
 
-/** X.690 8.1.3: short form below 128, else the number of length bytes and the length itself. */
+/** X.690 8.1.3: short form below 128, otherwise the number of length bytes followed by the length. */
 function lengthOf(length: number): Buffer {
   if (length < 0x80) return Buffer.from([length]);
   const digits = [];

@@ -13,8 +13,8 @@ export interface Kubeconfig {
 }
 
 /**
- * A kubeconfig as JSON, which is YAML too, with the certificates inside: one file is all that a client needs. The context is named like the cluster, and
- * the user has the cluster's name, so that the files of several clusters can be merged (`KUBECONFIG=a:b`).
+ * Renders a self-contained kubeconfig as JSON, with embedded certificates. The names of the context and
+ * the user include the cluster's name, so that several files can be merged (`KUBECONFIG=a:b`).
  */
 export function renderKubeconfig(config: Kubeconfig): string {
   const base64 = (text: string): string => Buffer.from(text).toString("base64");

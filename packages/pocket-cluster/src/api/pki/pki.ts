@@ -7,9 +7,9 @@ import { createCertificate } from "./certificate.ts";
 import type { KeyPair, Subject } from "./certificate.ts";
 
 export interface PkiOptions {
-  /** `<dataDir>/pki`; made (0700) when absent. The files in it are 0600. */
+  /** `<dataDir>/pki`. Created with mode 0700 if missing. Its files have mode 0600. */
   readonly directory: string;
-  /** The cluster's name, which the authority's subject carries. */
+  /** Cluster name, used in the CA's subject. */
   readonly clusterName: string;
   /** DNS names and addresses that the server's certificate is valid for. */
   readonly serverNames: readonly string[];
@@ -18,9 +18,9 @@ export interface PkiOptions {
 }
 
 interface ClientCertificateRequest {
-  /** Becomes CN: the user that the API server sees. */
+  /** User name, stored in the subject's CN. */
   readonly user: string;
-  /** Become O: the user's groups, for example `system:masters`. */
+  /** The user's groups, such as `system:masters`, stored in the subject's O fields. */
   readonly groups?: readonly string[];
   /** Default: one year. */
   readonly validForMs?: number;
@@ -31,7 +31,7 @@ export interface Pki {
   /** PEM, for clients to trust. */
   readonly authorityCertificate: string;
   readonly tokenKey: KeyObject;
-  /** The server's certificate: the one on disk, or a new one when names changed or less than a third of its time is left. */
+  /** Returns the server certificate. Reissues it if the names changed or less than a third of its lifetime is left. */
   serverCertificate(): KeyPair;
   issueClientCertificate(request: ClientCertificateRequest): KeyPair;
 }
@@ -111,7 +111,7 @@ function readPair(directory: string, name: string): KeyPair | undefined {
   return certificate === undefined || privateKey === undefined ? undefined : { certificate, privateKey };
 }
 
-/** The key first: a crash in between leaves a pair that `readPair` takes for absent or, on renewal, that does not verify. */
+/** Writes the key first. After a crash between the writes, `readPair` treats the pair as missing, or a renewed pair fails verification. */
 function writePair(directory: string, name: string, pair: KeyPair): KeyPair {
   writePrivate(join(directory, `${name}.key`), pair.privateKey);
   writePrivate(join(directory, `${name}.crt`), pair.certificate);

@@ -3,8 +3,8 @@ import { readFields, WireError } from "./wire.ts";
 import type { WireField } from "./wire.ts";
 
 /**
- * kubectl's own commands (`create configmap`, `auth can-i`) send protobuf and do not fall back to JSON, so requests are taken in
- * it; answers are JSON, which every such client accepts. A body is `k8s\0` and a `runtime.Unknown` that names kind and version.
+ * Decodes a protobuf request: `k8s\0`, then a `runtime.Unknown` with the kind and version. Some kubectl commands
+ * (`create configmap`, `auth can-i`) send only protobuf. Responses are always JSON, which these clients accept.
  */
 export function decodeProtobuf(body: Uint8Array): object {
   if (Buffer.from(body.subarray(0, 4)).toString("latin1") !== "k8s\0") {
@@ -47,8 +47,8 @@ function fieldsOf(message: string): ReadonlyMap<number, Field> {
 }
 
 /**
- * Go writes these numbers and flags even if they aren't set: zero means absent. All others are pointers in Go, written only
- * when set, so that a zero (`replicas: 0`) is meant.
+ * Fields where zero means unset, because Go always encodes them. Other numbers and flags are pointers in Go, so their
+ * zero values (`replicas: 0`) are explicit.
  */
 const ZERO_IS_ABSENT = new Set(
   (
@@ -63,7 +63,7 @@ function decodeMessage(message: string, bytes: Uint8Array): Record<string, unkno
   const result: Record<string, unknown> = {};
   for (const { number, value } of readFields(bytes)) {
     const field = fields.get(number);
-    // A newer client's field: left out, as a server of this version would.
+    // Ignore unknown fields from newer clients, as Kubernetes does.
     if (field === undefined) continue;
     const { name, form, type } = field;
     if (form === "embedded") Object.assign(result, decodeMessage(type, asBytes(value)));
@@ -103,7 +103,7 @@ function decodeValue(type: string, value: bigint | Uint8Array): unknown {
   }
 }
 
-/** Types whose JSON form is not that of their message. */
+/** Decodes types with a custom JSON encoding. */
 function decodeSpecial(type: string, bytes: Uint8Array): unknown {
   switch (type) {
     case "time":

@@ -1,4 +1,4 @@
-/** One field of a protobuf message as it stands on the wire (protobuf.dev/programming-guides/encoding). */
+/** A protobuf field in wire format (protobuf.dev/programming-guides/encoding). */
 export interface WireField {
   readonly number: number;
   /** A varint, or the bytes of a string, message, or fixed number. */

@@ -46,7 +46,7 @@ const CREATION_TIMESTAMP =
 
 export const ageColumn: Column = column("Age", CREATION_TIMESTAMP, ageOf);
 
-/** For kinds without columns of their own. */
+/** Default column for kinds that define none. */
 export const createdAtColumn: Column = column(
   "Created At",
   CREATION_TIMESTAMP,

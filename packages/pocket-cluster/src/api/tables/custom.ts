@@ -3,7 +3,7 @@ import { ageColumn, nameColumn } from "./columns.ts";
 import type { Column } from "./columns.ts";
 import { items, since, text } from "./reading.ts";
 
-/** The `additionalPrinterColumns` of one version of a CustomResourceDefinition; the object's age where it has none. */
+/** Returns the `additionalPrinterColumns` of a CustomResourceDefinition version. Defaults to the age column. */
 export function customColumns(definition: KubeObject, version: string): readonly Column[] {
   const served = items(definition, "spec.versions").find((each) => text(each, "name") === version);
   const extra = items(served, "additionalPrinterColumns").map(customColumn);
@@ -45,7 +45,7 @@ function cellOf(found: readonly unknown[], type: string, now: number): unknown {
 const STEP =
   /\.?(?<field>(?:\\\.|[\w-])+)|\[(?<index>-?\d+|\*)\]|\['(?<quoted>[^']*)'\]|\[\?\(@\.(?<where>[\w.-]+)\s*==\s*(?<quote>["'])(?<equals>.*?)\k<quote>\)\]/y;
 
-/** The JSONPath that printer columns use: fields, `[0]`, `[*]`, `['a.b']` and `[?(@.type=="Ready")]`. Anything else finds nothing. */
+/** Evaluates a subset of JSONPath: fields, `[0]`, `[*]`, `['a.b']` and `[?(@.type=="Ready")]`. Other syntax matches nothing. */
 export function jsonPath(object: unknown, path: string): readonly unknown[] {
   let found: readonly unknown[] = [object];
   STEP.lastIndex = 0;

@@ -16,7 +16,7 @@ const builtIn: Readonly<Record<string, readonly Column[]>> = {
 
 const defaultColumns: readonly Column[] = [nameColumn, createdAtColumn];
 
-/** The columns that a real server prints for a type; those of its definition for a custom resource. */
+/** Returns Kubernetes' columns for a type. For a custom resource, they come from its definition. */
 export function columnsOf(type: ResourceType, store: ObjectStore): readonly Column[] {
   const known = builtIn[`${type.group}/${type.resource}`];
   if (known !== undefined) return known;
@@ -33,7 +33,7 @@ export interface TableOptions {
   readonly now: number;
   /** How much of the object each row includes. */
   readonly includeObject: "None" | "Metadata" | "Object";
-  /** A watch names its columns in the first event only. */
+  /** A watch sends the column definitions only in its first event. */
   readonly withDefinitions?: boolean;
 }
 

@@ -75,7 +75,7 @@ export const networkTables: Readonly<Record<string, readonly Column[]>> = {
   ],
 };
 
-/** The first three, and how many more there are. */
+/** Formats the first three items and a count of the rest. */
 function shorten(shown: readonly string[], whenEmpty: string): string {
   if (shown.length === 0) return whenEmpty;
   const more = shown.length - 3;

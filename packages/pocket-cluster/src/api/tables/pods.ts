@@ -3,7 +3,7 @@ import { ageColumn, column, nameColumn, wide } from "./columns.ts";
 import type { Column } from "./columns.ts";
 import { at, count, items, NONE, orNone, since, text } from "./reading.ts";
 
-/** As `kubectl get pods` shows them; the reasoning is that of Kubernetes' `printPod`. */
+/** Columns of `kubectl get pods`, based on Kubernetes' `printPod`. */
 export const podTable: readonly Column[] = [
   nameColumn,
   column("Ready", "The aggregate readiness state of this pod for accepting traffic.", (pod) => {
@@ -47,7 +47,7 @@ export const podTable: readonly Column[] = [
   ),
 ];
 
-/** Finished pods carry a condition, by which clients hide them. */
+/** Returns the row condition that clients use to hide finished pods. */
 export function podRowConditions(pod: KubeObject): readonly object[] | undefined {
   switch (text(pod, "status.phase")) {
     case "Succeeded":

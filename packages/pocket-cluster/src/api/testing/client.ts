@@ -6,21 +6,21 @@ export interface Reply {
   readonly status: number;
   readonly headers: IncomingMessage["headers"];
   readonly text: string;
-  /** The body as JSON, or as text where it is none. */
+  /** The parsed JSON body, or the raw text if it isn't JSON. */
   readonly body: unknown;
 }
 
 interface Ask {
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** A string or bytes as they are, anything else as JSON. */
+  /** Strings and bytes are sent unchanged. Other values are encoded as JSON. */
   readonly body?: unknown;
 }
 
 /** A plain HTTPS client, so that tests see exactly what goes over the wire. */
 export interface Client {
   (path: string, ask?: Ask): Promise<Reply>;
-  /** The lines of a stream, decoded as JSON, for as long as the caller reads them. */
+  /** Yields each line of a stream as parsed JSON. */
   stream(
     path: string,
     ask?: Ask,

@@ -16,7 +16,7 @@ export interface TestCluster {
   readonly api: ApiServer;
   /** In `system:masters`. */
   readonly admin: Client;
-  /** With a certificate for `user`, or a token, or nothing. */
+  /** Returns a client that uses a certificate for `user`, a token, or no credentials. */
   client(credential: { readonly user?: string; readonly groups?: readonly string[]; readonly token?: string }): Client;
   close(): Promise<void>;
 }

@@ -23,7 +23,7 @@ interface Scalable extends KubeObject {
   readonly status?: { readonly replicas?: number };
 }
 
-/** Sizes workloads by the CPU or memory that their pods really use. */
+/** Scales workloads based on their pods' CPU or memory usage. */
 export function autoscaler(context: ControllerContext, usage: () => readonly ContainerFigures[]): Controller {
   const autoscalers = context.objects<HorizontalPodAutoscaler>("autoscaling/v2", "HorizontalPodAutoscaler");
   const pods = context.objects<Pod>("v1", "Pod");
@@ -213,7 +213,7 @@ interface Measured {
   readonly shown: object;
 }
 
-/** Each metric of the spec (80 % of the CPU request when there is none), or why there is no figure. */
+/** Measures each metric in the spec (default: 80 % of the CPU request). Returns an error message if measurement fails. */
 function measureAll(
   scaler: HorizontalPodAutoscaler,
   pods: readonly Pod[],

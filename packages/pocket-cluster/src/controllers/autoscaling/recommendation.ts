@@ -8,11 +8,11 @@ export interface Measurement {
   readonly usage: number;
   readonly target: number;
   readonly measuredPods: number;
-  /** Ready or not: pods without figures are taken to be on target when shrinking and idle when growing. */
+  /** Number of pods, including unready ones. Pods without samples count as on target when scaling down, and as idle when scaling up. */
   readonly allPods: number;
 }
 
-/** The size that brings usage to its target: `current` when it is near enough. */
+/** Returns the replica count that meets the target, or `current` if usage is within the tolerance. */
 export function recommendedSize(current: number, { usage, target, measuredPods, allPods }: Measurement): number {
   if (measuredPods === 0 || target === 0) return current;
   const ratio = usage / target;

@@ -127,7 +127,7 @@ class Rollout {
     const old = all.filter((set) => set !== current);
     const active = old.filter((set) => replicasOf(set) > 0);
     for (const set of active) this.#resize(deployment, set, 0);
-    // Also a pod that is still ending counts: the old and the new version must never run together.
+    // Count terminating pods too, because the old and new versions must never run at the same time.
     const oldRuns = this.#pods
       .list(deployment.metadata.namespace)
       .some(
@@ -210,7 +210,7 @@ class Rollout {
     return { [DESIRED]: String(wanted), [MAX]: String(wanted + slackOf(deployment).surge) };
   }
 
-  /** The current ReplicaSet has the highest number, also when a rollback has brought back an old one. */
+  /** Gives the current ReplicaSet the highest revision number, even if a rollback reused an old one. */
   #numberRevision(deployment: Deployment, current: ReplicaSet | undefined): Deployment {
     if (current === undefined) return deployment;
     const others = this.#sets

@@ -5,7 +5,7 @@ export const REVISION = "deployment.kubernetes.io/revision";
 export const DESIRED = "deployment.kubernetes.io/desired-replicas";
 export const MAX = "deployment.kubernetes.io/max-replicas";
 export const HASH_LABEL = "pod-template-hash";
-/** A Deployment's annotations go to its ReplicaSets, except for those that are about one object. */
+/** Annotations that aren't copied from a Deployment to its ReplicaSets. */
 const OWN_ANNOTATIONS = new Set([
   "kubectl.kubernetes.io/last-applied-configuration",
   REVISION,
@@ -60,7 +60,7 @@ export function annotationsFor(
   };
 }
 
-/** A ReplicaSet that comes back in a rollback keeps the numbers that it had before. */
+/** Returns the revision history of a ReplicaSet, which keeps its earlier revision numbers after a rollback. */
 function historyAfter(set: ReplicaSet | undefined, revision: number): string | undefined {
   const before = set === undefined ? 0 : revisionOf(set);
   const known = set?.metadata.annotations?.["deployment.kubernetes.io/revision-history"];

@@ -2,7 +2,7 @@ import { scaled } from "../../objects/index.ts";
 import type { Deployment, ReplicaSet } from "../../objects/index.ts";
 import { MAX, byAge } from "./revisions.ts";
 
-/** Returns the maximum surge and unavailability of a rolling update. */
+/** Maximum surge and unavailability of a rolling update. */
 export interface Slack {
   readonly surge: number;
   readonly unavailable: number;
@@ -33,12 +33,12 @@ export function newReplicas(
   return own + Math.min(limit - total, wanted - own);
 }
 
-/** A change of some ReplicaSets' sizes. */
+/** New replica counts by ReplicaSet. */
 export type Sizes = ReadonlyMap<ReplicaSet, number>;
 
 /**
- * The old ReplicaSets' next sizes in a rolling update: first pods that are not available go, because they serve no requests; then
- * available ones, as many as the new ReplicaSet's available pods make up for.
+ * Returns the next sizes of the old ReplicaSets in a rolling update. Removes unavailable pods first, because they serve
+ * no requests. Then removes available pods, down to the minimum availability.
  */
 export function shrinkOld(deployment: Deployment, old: readonly ReplicaSet[], current: ReplicaSet): Sizes {
   const all = [...old, current];
@@ -65,13 +65,13 @@ export function shrinkOld(deployment: Deployment, old: readonly ReplicaSet[], cu
   return changed(sizes);
 }
 
-/** A Deployment scaled in the middle of a rollout grows or shrinks its ReplicaSets in proportion, so that the mix stays. */
+/** Scales the ReplicaSets proportionally if a Deployment is scaled during a rollout. */
 export function scaleInProportion(deployment: Deployment, active: readonly ReplicaSet[]): Sizes {
   const wanted = deployment.spec.replicas ?? 1;
   const allowed = wanted > 0 ? wanted + slackOf(deployment).surge : 0;
   const total = sum(active.map(replicasOf));
   const toAdd = allowed - total;
-  // The largest first; among equals the newest grows and the oldest shrinks.
+  // Sort by size, largest first. On a tie, prefer the newest when scaling up and the oldest when scaling down.
   const ordered = [...active].sort((a, b) => replicasOf(b) - replicasOf(a) || (toAdd > 0 ? byAge(b, a) : byAge(a, b)));
   const sizes = new Map<ReplicaSet, number>();
   let added = 0;

@@ -5,7 +5,7 @@ import { availableOf, replicasOf, slackOf, sum } from "./scale.ts";
 
 export type DeploymentStatus = NonNullable<Deployment["status"]>;
 
-/** The counters and the Available condition, from what the ReplicaSets report. */
+/** Computes the replica counts and the Available condition from the ReplicaSets. */
 export function countedStatus(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -64,7 +64,7 @@ export function withProgress(
       now,
     ),
   });
-  // A finished rollout stays finished while pods come and go; only a new template begins another.
+  // A completed rollout stays complete when pods are replaced. Only a template change starts a new one.
   if (before?.reason === "NewReplicaSetAvailable" && (status.replicas ?? 0) === (status.updatedReplicas ?? 0))
     return status;
   if (isComplete(deployment, status)) return set("NewReplicaSetAvailable", "has successfully progressed");
@@ -107,7 +107,10 @@ function hasProgressed(before: DeploymentStatus, after: DeploymentStatus): boole
   );
 }
 
-/** As deployment_util.SetDeploymentCondition: nothing changes while status and reason stay; what changes goes to the end. */
+/**
+ * Sets a condition like deployment_util.SetDeploymentCondition: does nothing if status and reason are unchanged,
+ * otherwise moves it to the end.
+ */
 export function withCondition(conditions: readonly Condition[], fresh: Condition, now: number): readonly Condition[] {
   const before = conditions.find(({ type }) => type === fresh.type);
   if (before?.status === fresh.status && before.reason === fresh.reason) return conditions;

@@ -24,7 +24,7 @@ export class VirtualTimers implements Timers {
   advance(ms: number): void {
     const end = this.#now + ms;
     for (let steps = 0; ; steps += 1) {
-      if (steps > 100_000) throw new Error("the timers never come to rest");
+      if (steps > 100_000) throw new Error("timers are firing in an endless loop");
       const due = [...this.#waiting]
         .filter(([, { at }]) => at <= end)
         .sort(([a, left], [b, right]) => left.at - right.at || a - b)[0];

@@ -5,10 +5,10 @@ import { SERVICE_NAME_LABEL } from "../../objects/index.ts";
 
 const DOMAIN = "svc.cluster.local";
 
-/** An address and the names that lead to it, without a namespace's short forms. */
+/** A DNS record, before its name is expanded for a namespace's hosts file. */
 interface Entry {
   readonly address: string;
-  /** In `namespace`, `name` alone finds it; elsewhere `name.namespace` does. */
+  /** Resolves as `name` within `namespace`, and as `name.namespace` elsewhere. */
   readonly name: string;
   readonly namespace: string;
 }
@@ -66,7 +66,7 @@ export class HostsFiles {
     mkdirSync(folder, { recursive: true, mode: 0o755 });
   }
 
-  /** Makes the file if it is not there yet. */
+  /** Returns the path of a namespace's hosts file, creating the file if needed. */
   pathFor(namespace: string): string {
     if (!this.#written.has(namespace)) this.#write(namespace);
     return join(this.#folder, namespace);

@@ -115,7 +115,7 @@ export class IngressProxy {
     };
     whenConnected(upstream, send);
     upstream.on("timeout", () =>
-      upstream.destroy(Object.assign(new Error("no answer in time"), { code: "ETIMEDOUT" })),
+      upstream.destroy(Object.assign(new Error("upstream timed out"), { code: "ETIMEDOUT" })),
     );
     upstream.on("error", (error: NodeJS.ErrnoException) => {
       if (response.headersSent || response.destroyed) response.destroy();
@@ -136,7 +136,7 @@ export class IngressProxy {
     });
   }
 
-  /** WebSockets: after the endpoint agreed, bytes pass both ways until either side ends. */
+  /** Proxies a WebSocket upgrade, then forwards data in both directions until either side closes. */
   #tunnel(request: IncomingMessage, client: Duplex, head: Buffer): void {
     this.#tunnels.add(client);
     client.on("close", () => this.#tunnels.delete(client));
@@ -186,7 +186,7 @@ function whenConnected(upstream: ClientRequest, action: () => void): void {
       action();
       return;
     }
-    const patience = setTimeout(() => socket.destroy(new Error("connecting takes too long")), CONNECT_TIMEOUT_MS);
+    const patience = setTimeout(() => socket.destroy(new Error("connection timed out")), CONNECT_TIMEOUT_MS);
     socket.once("close", () => clearTimeout(patience));
     socket.once("connect", () => {
       clearTimeout(patience);

@@ -1,7 +1,7 @@
 import { servesIngress } from "../../objects/index.ts";
 import type { Ingress, IngressBackend } from "../../objects/index.ts";
 
-/** Where a request goes: a port of a Service. */
+/** The Service port that a request is routed to. */
 export interface Backend {
   readonly namespace: string;
   readonly service: string;
@@ -12,7 +12,7 @@ interface Route {
   /** "" matches any host. "*.example.com" matches one additional label. */
   readonly host: string;
   readonly exact: boolean;
-  /** Without a trailing slash; "" is everything. */
+  /** Has no trailing slash. "" matches all paths. */
   readonly path: string;
   readonly backend: Backend;
 }
@@ -21,8 +21,8 @@ interface Route {
 export type Router = (host: string, path: string) => Backend | undefined;
 
 /**
- * networking/v1 Ingress: the most exact host wins, then an exact path, then the longest prefix by whole path elements, then the
- * oldest Ingress; what no rule matches goes to a default backend.
+ * Builds a router for networking/v1 Ingresses. Precedence: most specific host, exact path, longest prefix of whole path
+ * segments, oldest Ingress. Unmatched requests go to a default backend.
  */
 export function buildRouter(ingresses: readonly Ingress[]): Router {
   const served = ingresses.filter(servesIngress).sort(byAge);

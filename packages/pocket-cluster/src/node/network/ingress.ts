@@ -7,7 +7,7 @@ import type { ServiceTable, Target } from "./service-table.ts";
 
 const RETRY_MS = 5000;
 
-/** Runs the ingress proxy while there is an Ingress, with routes and endpoints as they are now. */
+/** Runs the ingress proxy while any Ingress exists, and keeps its routes and endpoints up to date. */
 export class IngressController {
   readonly #ingresses: Resource<Ingress>;
   readonly #table: ServiceTable;
@@ -54,7 +54,7 @@ export class IngressController {
         cause,
         "Warning",
         "FailedToListen",
-        `TCP ${this.#address}:${port} cannot be listened on: ${reason}`,
+        `can't listen on TCP ${this.#address}:${port}: ${reason}`,
       );
       this.#retry = setTimeout(() => void this.#start(cause), RETRY_MS).unref();
     }

@@ -80,7 +80,7 @@ export class ServiceForwarding {
         service,
         "Warning",
         "FailedToListen",
-        `${protocol} ${address}:${port} cannot be listened on: ${code ?? message}`,
+        `can't listen on ${protocol} ${address}:${port}: ${code ?? message}`,
       );
       this.#open.delete(key);
       this.#retry ??= setTimeout(() => {

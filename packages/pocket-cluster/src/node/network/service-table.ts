@@ -1,7 +1,7 @@
 import { SERVICE_NAME_LABEL } from "../../objects/index.ts";
 import type { EndpointSlice, Resource, Service, ServicePort } from "../../objects/index.ts";
 
-/** Where a connection for a Service may go. */
+/** An endpoint of a Service. */
 export interface Target {
   readonly address: string;
   readonly port: number;
@@ -29,7 +29,7 @@ export class ServiceTable {
     ];
   }
 
-  /** Called once for all changes of a turn. */
+  /** Calls the listener once per event loop turn with changes. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
     listener();
@@ -47,7 +47,7 @@ export class ServiceTable {
     return [...this.#slices.values()].flatMap((slices) => [...slices.values()]);
   }
 
-  /** A port of a Service: ready endpoints, or while there is none, those that end but still serve (as kube-proxy). */
+  /** Returns the ready endpoints of a Service port. Like kube-proxy, falls back to terminating endpoints that are still serving. */
   targets(service: Service, port: ServicePort): Targets {
     const found = [...(this.#slices.get(keyOf(service.metadata.namespace, service.metadata.name))?.values() ?? [])]
       .filter(({ addressType }) => addressType === "IPv4")

@@ -3,24 +3,24 @@ import type { Server, Socket } from "node:net";
 import type { Target, Targets } from "./service-table.ts";
 
 const CONNECT_TIMEOUT_MS = 2000;
-/** More connections than this at once are refused, so that one Service cannot use up the site's file descriptors. */
+/** Connection limit, so that one Service can't exhaust the site's file descriptors. */
 const CONNECTIONS_MAX = 2048;
 
-/** One listening port of a Service: passes each connection on to one of its endpoints, in turn. */
+/** Forwards one TCP port of a Service to its endpoints, round-robin. */
 export class TcpForwarder {
   readonly #server: Server;
   readonly #open = new Set<Socket>();
   #targets: Targets = [];
   #turn = 0;
 
-  /** Rejects when the address cannot be listened on. */
+  /** Rejects if the address can't be bound. */
   static async listen(address: string, port: number): Promise<TcpForwarder> {
     const forwarder = new TcpForwarder();
     await new Promise<void>((resolve, reject) => {
       forwarder.#server.once("error", reject);
       forwarder.#server.listen({ host: address, port, backlog: 511 }, () => {
         forwarder.#server.off("error", reject);
-        forwarder.#server.on("error", () => undefined); // A failed accept (no file descriptors) costs that connection only.
+        forwarder.#server.on("error", () => undefined); // A failed accept (out of file descriptors) affects only that connection.
         resolve();
       });
     });
@@ -72,7 +72,7 @@ export class TcpForwarder {
   }
 }
 
-/** Bytes, the end of either direction, and resets pass through; a slow reader slows its writer. */
+/** Pipes two sockets together with backpressure, and propagates half-closes and resets. */
 function join(client: Socket, upstream: Socket): void {
   for (const [from, to] of [
     [client, upstream],

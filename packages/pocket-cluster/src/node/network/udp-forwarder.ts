@@ -13,7 +13,7 @@ interface Session {
   lastMs: number;
 }
 
-/** One UDP port of a Service: each client's datagrams go to one endpoint, whose answers go back to it. */
+/** Forwards one UDP port of a Service. Each client is pinned to one endpoint. */
 export class UdpForwarder {
   readonly #socket: Socket;
   /** Keys are client addresses, least recently used first. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Json } from "../json.ts";
-import { CelError, compileCel } from "./cel.ts";
+import { compileCel } from "./cel.ts";
+import { CelError } from "./cel-runtime.ts";
 
 const run = (source: string, self: Json = null) => compileCel(source)(new Map([["self", self]]));
 

@@ -64,7 +64,7 @@ export const definitionRules: KindRules = {
   },
 };
 
-/** The status that says that the names are taken and the type is served. */
+/** Returns the status of a definition whose names are accepted and whose type is served. */
 export function establishedStatus(definition: KubeObject, now: number): Draft {
   const condition = (type: string, reason: string, message: string): Json => ({
     type,

@@ -1,14 +1,15 @@
 import type { FieldProblem } from "../errors.ts";
 import { isList, isObject } from "../json.ts";
 import type { Json } from "../json.ts";
-import { CelError, compileCel } from "./cel.ts";
-import type { Program, Value } from "./cel.ts";
+import { compileCel } from "./cel.ts";
+import { CelError } from "./cel-runtime.ts";
+import type { Program, Value } from "./cel-runtime.ts";
 import { hasRules } from "./schema.ts";
 import type { Schema, ValidationRule } from "./schema.ts";
 
 /** `x-kubernetes-validations`: rules in CEL that a value, `self`, must fulfil; on updates also against its old value, `oldSelf`. */
 
-/** After such problems a rule could fail for the wrong reason, so none is run. */
+/** These errors skip all rules, which could otherwise fail for the wrong reason. */
 const BLOCKING = new Set<FieldProblem["reason"]>([
   "FieldValueNotSupported",
   "FieldValueRequired",
@@ -19,7 +20,7 @@ const BLOCKING = new Set<FieldProblem["reason"]>([
 
 const programs = new Map<string, Program | undefined>();
 
-/** The compiled rule; `undefined` when it uses more of CEL than we have. */
+/** Returns the compiled rule, or undefined if it uses unsupported CEL features. */
 function programOf(rule: string): Program | undefined {
   if (!programs.has(rule)) {
     try {

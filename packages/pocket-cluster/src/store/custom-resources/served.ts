@@ -19,7 +19,7 @@ import { schemaProblems } from "./validate.ts";
 
 const VERBS = ["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"] as const;
 
-/** The types that a definition makes, one for each served version. All keep their objects in the storage version. */
+/** Returns one type per served version of a definition. All store their objects in the storage version. */
 export function servedTypes(definition: KubeObject): readonly ServedType[] {
   const spec = definition["spec"] as Draft;
   const names = child(spec, "names") ?? {};
@@ -85,7 +85,7 @@ function decodeCustom(schema: Schema, body: JsonObject, kind: string, version: s
   const object = pruneAndDefault(schema, content, unknown);
   if (metadata !== undefined && metadata !== null && !isObject(metadata)) {
     throw badRequest(
-      `${kind} in version ${JSON.stringify(version)} cannot be handled as a ${kind}: metadata is no object`,
+      `${kind} in version ${JSON.stringify(version)} cannot be handled as a ${kind}: metadata is not an object`,
     );
   }
   try {

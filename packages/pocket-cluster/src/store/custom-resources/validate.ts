@@ -35,7 +35,7 @@ function broken(path: string, value: Json, rule: string): FieldProblem {
   };
 }
 
-/** Objects and lists are named by their type. */
+/** Error messages show only the type of an object or list. */
 function shown(value: Json): Json {
   return isObject(value) ? "object" : isList(value) ? "array" : value;
 }

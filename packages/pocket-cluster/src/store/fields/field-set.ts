@@ -3,9 +3,9 @@ import { isObject } from "../json.ts";
 import type { ListShape } from "../types/shape.ts";
 
 /**
- * A set of paths into an object, in the very form in which managedFields carries it (FieldsV1): a tree whose branches are
- * path elements ("f:spec" a field, `k:{"name":"app"}` a list's item by key, `v:"x"` a set's item). A node is in the set when
- * it has no branches or the branch ".".
+ * A set of field paths in the FieldsV1 format of managedFields. It is a tree of path elements: "f:spec" for a field,
+ * `k:{"name":"app"}` for a keyed list item, and `v:"x"` for a set item. A node is in the set if it has no children or
+ * has the child ".".
  */
 export interface FieldSet {
   readonly [element: string]: FieldSet;
@@ -20,13 +20,13 @@ function contains(node: FieldSet): boolean {
   return true;
 }
 
-/** A node from its parts; `undefined` when nothing below it is in the set. */
+/** Builds a node. Returns undefined if it would be empty. */
 export function fieldNode(member: boolean, branches: Record<string, FieldSet>): FieldSet | undefined {
   for (const _element in branches) return member ? { ".": LEAF, ...branches } : branches;
   return member ? LEAF : undefined;
 }
 
-/** Whether the set, a root, has no path. */
+/** True if a root set contains no paths. */
 export function isEmpty(set: FieldSet): boolean {
   for (const _element in set) return false;
   return true;
@@ -67,7 +67,7 @@ export function isMember(node: FieldSet): boolean {
   return contains(node);
 }
 
-/** Every path of the set as messages write it, `.spec.containers[name="app"].image`. */
+/** Yields each path, formatted for messages: `.spec.containers[name="app"].image`. */
 export function* paths(set: FieldSet, prefix = ""): Iterable<string> {
   for (const element of Object.keys(set).sort()) {
     const node = set[element];

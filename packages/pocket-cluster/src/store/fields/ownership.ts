@@ -20,7 +20,7 @@ export interface Ownership {
   readonly operation: "Apply" | "Update";
   readonly apiVersion: string;
   readonly subresource: string;
-  /** Absent on what a scale subresource writes. */
+  /** Absent for writes through the scale subresource. */
   readonly time: string | undefined;
   readonly fields: FieldSet;
 }
@@ -81,7 +81,7 @@ export function readOwnerships(managedFields: unknown): readonly Ownership[] {
   });
 }
 
-/** As metadata.managedFields lists them: appliers first, then by time and name. */
+/** Returns the entries of metadata.managedFields: appliers first, then by time and name. */
 export function writeOwnerships(ownerships: readonly Ownership[]): Json[] {
   return [...ownerships].sort(byOrder).map((each) => ({
     manager: each.manager,
@@ -139,7 +139,7 @@ export function afterUpdate(
   return withFewUpdaters(result);
 }
 
-/** The oldest updaters beyond the limit become one, as on a server. */
+/** Merges the oldest updaters above the limit into one entry, as Kubernetes does. */
 function withFewUpdaters(owners: readonly Ownership[]): readonly Ownership[] {
   const updaters = owners.filter((owner) => owner.operation === "Update").sort(byOrder);
   const excess = updaters.slice(0, Math.max(0, updaters.length - UPDATE_MANAGERS_MAX));
@@ -159,7 +159,7 @@ export interface Applied {
   readonly owners: readonly Ownership[];
 }
 
-/** Applies `config` to `live`; throws the 409 that lists what others own, unless `force`. */
+/** Applies `config` to `live`. Throws 409 with the conflicting fields, unless `force` is set. */
 export function apply(
   shape: StructShape,
   live: JsonObject,

@@ -5,8 +5,8 @@ import type { ListShape, Shape } from "../types/shape.ts";
 import { itemElement } from "./field-set.ts";
 
 /**
- * How a value takes part in merging: as one value, or as parts that have owners of their own. A value without a type
- * (`any`) merges as its JSON says: objects by field, lists as a whole.
+ * How a value is merged: atomically, or as separately owned parts. For untyped values (`any`), objects merge by field
+ * and lists are atomic.
  */
 export type Structure =
   | { readonly kind: "leaf" }
@@ -42,7 +42,7 @@ export function fieldsOf(value: Json | undefined): JsonObject {
   return isObject(value) ? value : {};
 }
 
-/** The items of a value by path element, in order; of items with the same key the first counts. */
+/** Returns a list's items by path element, in order. For duplicate keys, the first item wins. */
 export function itemsOf(list: ListShape, value: Json | undefined): ReadonlyMap<string, Json> {
   const items = new Map<string, Json>();
   if (!isList(value)) return items;

@@ -17,8 +17,9 @@ const DATA_KEY = /^[-._a-zA-Z0-9]+$/;
 const DATA_BYTES_MAX = 1024 * 1024;
 
 /**
- * A namespace goes in two steps: it is marked Terminating and refuses new objects; once it is empty, the namespace controller
- * takes the finalizer `kubernetes` out of its spec (the finalize subresource), and it is gone.
+ * A namespace is deleted in two steps. First it is marked Terminating and rejects new objects. Once it is empty, the
+ * namespace controller removes the `kubernetes` finalizer through the finalize subresource, which completes the
+ * deletion.
  */
 export const namespaceRules: KindRules = {
   defaults(draft) {

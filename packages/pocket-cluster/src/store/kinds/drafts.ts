@@ -1,14 +1,14 @@
 import { isList, isObject } from "../json.ts";
 import type { Draft, Json } from "../json.ts";
 
-/** Access to drafts: decoding has checked their types, so a wrong one here reads as absent. */
+/** Accessors for drafts. Decoding has already checked the types, so a value of the wrong type is treated as missing. */
 
 export function child(draft: Draft, name: string): Draft | undefined {
   const value = draft[name];
   return isObject(value) ? value : undefined;
 }
 
-/** The child, made when absent. */
+/** Returns a child object, creating it if needed. */
 export function ensure(draft: Draft, name: string): Draft {
   const value = child(draft, name);
   if (value !== undefined) return value;

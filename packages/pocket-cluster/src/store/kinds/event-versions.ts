@@ -2,7 +2,7 @@ import type { KubeObject } from "../contract.ts";
 import { freeze } from "../json.ts";
 import type { Draft, JsonObject } from "../json.ts";
 
-/** An Event is one object under two versions, v1 and events.k8s.io/v1, that name some fields differently: [v1, events.k8s.io/v1]. */
+/** Event fields whose names differ between the API versions: [v1, events.k8s.io/v1]. */
 const RENAMED = [
   ["involvedObject", "regarding"],
   ["message", "note"],

@@ -6,7 +6,7 @@ export function specGeneration(draft: JsonObject, old: JsonObject): boolean {
   return !equal(draft["spec"], old["spec"]);
 }
 
-/** The same for kinds without a spec: everything but metadata. */
+/** For kinds without a spec, any change outside the metadata counts. */
 export function contentGeneration(draft: JsonObject, old: JsonObject): boolean {
   return !equal(without(draft, "metadata", "status"), without(old, "metadata", "status"));
 }

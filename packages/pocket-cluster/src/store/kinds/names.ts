@@ -17,7 +17,7 @@ const QUALIFIED_MESSAGE =
 const LABEL_VALUE_MESSAGE =
   "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')";
 
-/** RFC 1123 subdomain, what most objects' names must be. */
+/** RFC 1123 subdomain: most object names. */
 export function subdomainProblem(name: string): string | undefined {
   if (name.length > 253) return "must be no more than 253 bytes";
   return SUBDOMAIN.test(name) ? undefined : SUBDOMAIN_MESSAGE;
@@ -35,14 +35,14 @@ export function dns1035LabelProblem(name: string): string | undefined {
   return LABEL_1035.test(name) ? undefined : LABEL_1035_MESSAGE;
 }
 
-/** Names that only have to fit into a path (roles and their bindings). */
+/** Path segment: roles and role bindings. */
 export function pathSegmentProblem(name: string): string | undefined {
   if (name === "." || name === "..") return `may not be '${name}'`;
   if (name.includes("/")) return "may not contain '/'";
   return name.includes("%") ? "may not contain '%'" : undefined;
 }
 
-/** `prefix/name`, as labels, annotations and finalizers are named. */
+/** `prefix/name`: labels, annotations and finalizers. */
 export function labelKeyProblem(key: string): string | undefined {
   const slash = key.indexOf("/");
   const name = key.slice(slash + 1);

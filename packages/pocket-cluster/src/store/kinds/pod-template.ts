@@ -11,7 +11,7 @@ export function defaultPodSpec(spec: Draft): void {
   fill(spec, "dnsPolicy", "ClusterFirst");
   fill(spec, "securityContext", {});
   fill(spec, "schedulerName", "default-scheduler");
-  // Two names of one field: the old one mirrors the new one.
+  // The deprecated `serviceAccount` field mirrors `serviceAccountName`.
   if (spec["serviceAccountName"] !== undefined) spec["serviceAccount"] = spec["serviceAccountName"];
   else if (spec["serviceAccount"] !== undefined) spec["serviceAccountName"] = spec["serviceAccount"];
   for (const list of ["initContainers", "containers", "ephemeralContainers"]) {

@@ -13,7 +13,7 @@ import type { KindRules, RuleContext } from "./rules.ts";
 const TOKEN_FOLDER = "/var/run/secrets/kubernetes.io/serviceaccount";
 const TOKEN_SECONDS = 3607;
 const DEFAULT_GRACE_SECONDS = 30;
-/** How long a pod stays on a node that went away. */
+/** How long a pod tolerates an unavailable node before eviction. */
 const EVICTION_SECONDS = 300;
 
 export const podRules: KindRules = {
@@ -52,7 +52,7 @@ export const podRules: KindRules = {
   },
 };
 
-/** A volume with the service account's token, the cluster's CA and the namespace, mounted where in-cluster clients look. */
+/** Mounts the service account token, the cluster's CA and the namespace at the standard path. */
 function mountToken(draft: Draft, spec: Draft, context: RuleContext): void {
   const namespace = text(child(draft, "metadata"), "namespace");
   const account = context.find("/serviceaccounts", namespace, text(spec, "serviceAccountName"));
@@ -137,7 +137,7 @@ const SPEC_MUTABLE = [
   "ephemeralContainers",
 ] as const;
 
-/** A pod's spec is settled once it exists: only images, deadlines, tolerations and scheduling gates may change. */
+/** A pod's spec is immutable, except for images, deadlines, tolerations and scheduling gates. */
 function podUpdateProblems(pod: KubeObject, old: KubeObject): FieldProblem[] {
   const settled = (spec: unknown): JsonObject => {
     const rest = without(spec ?? {}, ...SPEC_MUTABLE);

@@ -6,7 +6,7 @@ import type { Draft, JsonObject } from "../json.ts";
 export interface RuleContext {
   readonly now: () => number;
   readonly random: () => number;
-  /** Another object of the store, `collection` as in "/services". */
+  /** Looks up another object. `collection` is, for example, "/services". */
   readonly find: (collection: string, namespace: string, name: string) => KubeObject | undefined;
   readonly all: (collection: string, namespace?: string) => Iterable<KubeObject>;
   /** First three bytes of the cluster IPs. */
@@ -27,7 +27,7 @@ export interface KindRules {
   readonly defaults?: (draft: Draft) => void;
   /** Fields that admission sets on a new object. They have no owner. */
   readonly admit?: (draft: Draft, context: RuleContext) => void;
-  /** The same on an update. */
+  /** Sets admission fields on an update. */
   readonly admitUpdate?: (draft: Draft, old: KubeObject, context: RuleContext) => void;
   /** The status that a new object starts with. */
   readonly initialStatus?: (draft: Draft) => Draft | undefined;
@@ -39,7 +39,7 @@ export interface KindRules {
   readonly validateStatus?: (object: KubeObject) => readonly FieldProblem[];
   /** Returns warnings for a valid object. */
   readonly warnings?: (object: KubeObject) => readonly string[];
-  /** Whether an update changes what is desired; metadata.generation counts these. Absent: the kind has no generation. */
+  /** Returns true if an update must increment metadata.generation. Omitted for kinds without a generation. */
   readonly generation?: (draft: JsonObject, old: JsonObject) => boolean;
   /** A PUT of a name that does not exist creates it. */
   readonly createOnUpdate?: boolean;
@@ -51,8 +51,8 @@ export interface KindRules {
   readonly letGo?: (object: KubeObject) => boolean;
   /** Returns the grace period. `asked` is the value from the request. */
   readonly graceSeconds?: (live: KubeObject, asked: number | undefined) => number;
-  /** Without a propagation policy its children stay. */
+  /** Whether deletion orphans the dependents if no propagation policy is given. */
   readonly orphansByDefault?: boolean;
-  /** A status write leaves the labels alone. */
+  /** Status updates can't change labels. */
   readonly statusKeepsLabels?: boolean;
 }

@@ -49,7 +49,7 @@ function isPublished(spec: Draft): boolean {
   return spec["type"] === "NodePort" || spec["type"] === "LoadBalancer";
 }
 
-/** Gives the service its cluster address and node ports, or keeps those that it has. */
+/** Allocates a Service's cluster IP and node ports, keeping existing ones. */
 function allocate(draft: Draft, old: KubeObject | undefined, context: RuleContext): void {
   const spec = ensure(draft, "spec");
   if (spec["type"] === "ExternalName") {

@@ -14,7 +14,7 @@ import type { KindRules } from "./rules.ts";
 
 const NOT_NEGATIVE = "must be greater than or equal to 0";
 
-/** The template and its selector, as every workload has them. */
+/** Validates a workload's pod template and selector. */
 function templateProblems(object: KubeObject, restartPolicies: readonly string[]): FieldProblem[] {
   const spec = (object["spec"] ?? {}) as Draft;
   const problems: FieldProblem[] = [];
@@ -223,7 +223,7 @@ export const statefulSetRules: KindRules = {
   generation: specGeneration,
   validate(object) {
     const spec = object["spec"] as Draft;
-    // The claims' volumes are the pods', too, so that their mounts are known.
+    // Treat claim templates as pod volumes, so that their mounts pass validation.
     const claims = children(spec, "volumeClaimTemplates").map((claim) => ({
       name: text(child(claim, "metadata"), "name"),
       emptyDir: {},
@@ -266,7 +266,7 @@ function defaultJobSpec(spec: Draft): void {
 
 export const jobRules: KindRules = {
   defaults: (draft) => defaultJobSpec(ensure(draft, "spec")),
-  /** A job selects its pods by its own uid, unless it brings a selector. */
+  /** Generates a selector from the Job's UID, unless `manualSelector` is set. */
   complete(draft) {
     const spec = ensure(draft, "spec");
     if (spec["manualSelector"] === true) return;
@@ -317,7 +317,7 @@ export const cronJobRules: KindRules = {
     defaultPodTemplate(job);
   },
   generation: specGeneration,
-  // A job's name is the cron job's and eleven more characters.
+  // Leave room for the 11-character suffix of the Jobs' names.
   nameProblem: (name) => (name.length > 52 ? "must be no more than 52 characters" : subdomainProblem(name)),
   validate(object) {
     const schedule = at(object, "spec", "schedule");

@@ -8,7 +8,7 @@ import { applyJsonPatch, JsonPatchError } from "./json-patch.ts";
 import { applyMergePatch } from "./merge-patch.ts";
 import { applyStrategicMergePatch } from "./strategic-merge-patch.ts";
 
-/** The target with a patch of one of the three plain kinds applied. Custom resources have no `shape` for a strategic one. */
+/** Applies a JSON, merge or strategic merge patch. The last needs a `shape`, which custom resources don't have. */
 export function patched(
   type: Exclude<PatchType, "apply">,
   shape: StructShape | undefined,

@@ -19,10 +19,10 @@ interface Operation {
   readonly value?: Json;
 }
 
-/** Limit on the total size that one patch may copy. Kubernetes limits objects to 3 MiB. */
+/** Maximum number of operations in one patch, as in Kubernetes. */
 const OPERATIONS_MAX = 10_000;
 
-/** RFC 6902. All operations or none: works on a copy. */
+/** Applies an RFC 6902 patch atomically, by working on a copy. */
 export function applyJsonPatch(target: Json, patch: unknown): Json {
   if (!Array.isArray(patch))
     throw new JsonPatchError("json: cannot unmarshal object into Go value of type jsonpatch.Patch", true);
@@ -123,7 +123,7 @@ function index(part: string, max: number): number {
   return position;
 }
 
-/** The container that the last part of the path lives in; the document is our own copy, so it may be changed. */
+/** Returns the parent of the path's last element. It is safe to modify, because the document is a copy. */
 function container(document: Json, path: readonly string[]): Json[] | Draft {
   const parent = read(document, path.slice(0, -1));
   if (isList(parent)) return parent as Json[];

@@ -5,8 +5,8 @@ import { anyShape } from "../types/shape.ts";
 import type { Field, Shape, StructShape } from "../types/shape.ts";
 
 /**
- * Kubernetes' strategic merge patch: a merge patch that knows the types, so that lists with a merge key merge item by item.
- * Directives in the patch say the rest: `$patch` (replace, delete), `$retainKeys`, `$deleteFromPrimitiveList/<list>` and
+ * Kubernetes' strategic merge patch: a type-aware merge patch, in which lists with a merge key are merged item by item.
+ * Supported directives: `$patch` (replace, delete), `$retainKeys`, `$deleteFromPrimitiveList/<list>` and
  * `$setElementOrder/<list>`.
  * https://github.com/kubernetes/community/blob/main/contributors/devel/sig-api-machinery/strategic-merge-patch.md
  */

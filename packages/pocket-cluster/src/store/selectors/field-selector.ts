@@ -37,7 +37,7 @@ const SELECTABLE: Readonly<Record<string, readonly string[]>> = {
   "batch/jobs": ["status.successful"],
 };
 
-/** The same of events.k8s.io, where the fields have other names. */
+/** Maps the selectable fields of events.k8s.io to their core/v1 names. */
 const EVENTS_V1: Readonly<Record<string, string>> = {
   "regarding.kind": "involvedObject.kind",
   "regarding.namespace": "involvedObject.namespace",

@@ -4,8 +4,8 @@ import { labelKeyProblem, labelValueProblem } from "../kinds/names.ts";
 export type LabelTest = (labels: Readonly<Record<string, string>> | undefined) => boolean;
 
 /**
- * Parses a label selector, `app=web,tier!=db,zone in (a,b),!old,size>3`, as
- * https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/ gives its grammar.
+ * Parses a label selector, such as `app=web,tier!=db,zone in (a,b),!old,size>3`.
+ * Grammar: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
  */
 export function parseLabelSelector(text: string | undefined): LabelTest | undefined {
   if (text === undefined || text.trim() === "") return undefined;
@@ -89,7 +89,7 @@ class Parser {
     return key;
   }
 
-  /** A value may be left out: `app=` asks for the empty one. */
+  /** The value is optional: `app=` matches the empty string. */
   #value(): string {
     const token = this.#peek();
     if (token === undefined || token === ",") return "";
@@ -169,7 +169,7 @@ export function labelSelectorTest(selector: unknown): LabelTest {
     expressions.every((test, index) => test(labels?.[keys[index] ?? ""]));
 }
 
-/** A LabelSelector as the text that a Scale's `status.selector` carries, `app=web,tier in (a,b)`. */
+/** Formats a LabelSelector for a Scale's `status.selector`, such as `app=web,tier in (a,b)`. */
 export function labelSelectorText(selector: unknown): string {
   if (typeof selector !== "object" || selector === null) return "";
   const { matchLabels, matchExpressions } = selector as LabelSelectorObject;

@@ -31,7 +31,7 @@ export class Book {
   readonly #texts = new Map<string, string>();
   readonly #versions = new Map<number, number>();
 
-  /** The recorded request as it would have been sent to us. */
+  /** Replaces the recorded values in a request with ours. */
   translate<T>(recorded: T): T {
     return this.#replaceIn(recorded as Json) as T;
   }
@@ -84,7 +84,7 @@ export class Book {
       const expected = this.#versions.get(Number(recorded));
       if (expected === undefined || expected === Number(ours)) return [];
     }
-    // Every dry run makes up a uid of its own, and a generated volume's name is random wherever it is mentioned.
+    // Ignore random values: the UIDs of dry runs and the names of generated volumes.
     if (path.endsWith(".uid") && !this.#texts.has(recorded)) return [];
     if (maskRandom(recorded) === maskRandom(ours)) return [];
     return [`${path}: ${show(recorded)}, ours ${show(ours)}`];
@@ -119,7 +119,7 @@ export class Book {
       );
   }
 
-  /** The version of ours that was newest when the recorded one was: the recording also saw writes of others. */
+  /** Maps a recorded version to ours. Uses the closest earlier match, because the recording includes writes by other clients. */
   #version(recorded: string): string | undefined {
     const known = [...this.#versions.keys()].filter((version) => version <= Number(recorded));
     if (known.length === 0) return undefined;

@@ -1,8 +1,8 @@
 import type { Exchange } from "./transcript.ts";
 
 /**
- * The transcripts leave out some requests that others depend on: made by the recorder between exchanges, or by the server's own
- * controllers. Each is sent before the exchange it names.
+ * Prerequisite requests that are missing from the transcripts, because the recorder or the server's controllers made
+ * them. They are sent before the exchange given by `before`.
  */
 export interface Unrecorded {
   readonly transcript: string;
@@ -79,7 +79,7 @@ export const unrecorded: readonly Unrecorded[] = [
   },
 ];
 
-/** In the order they were recorded, on one server. */
+/** The transcripts in recording order. All come from one server. */
 export const recordedOrder = [
   "crud",
   "server-side-apply",

@@ -5,9 +5,9 @@ import { canonicalQuantity } from "./quantity.ts";
 import type { Field, Shape, StructShape } from "./shape.ts";
 
 /**
- * Decoding gives a request's body the one form in which the store keeps built-in objects, as the server's decoding into Go
- * structures does: types checked, unknown fields dropped and reported, nulls and empty optional values left out, fields that
- * are always written filled with their zero value, quantities canonical. The result is a fresh copy.
+ * A copy of a request body in the stored form of built-in objects. Like Kubernetes, decoding checks types, drops and
+ * reports unknown fields, omits nulls and empty optional values, fills in zero values for fields that are always
+ * present, and normalizes quantities.
  */
 export interface Decoded {
   readonly object: Draft;
@@ -15,7 +15,7 @@ export interface Decoded {
   readonly unknown: readonly string[];
 }
 
-/** A value that does not fit. `describe` makes the server's message of it. */
+/** Thrown if a value doesn't match the type of its field. */
 export class DecodeError extends Error {
   constructor(message: string) {
     super(message);
@@ -191,7 +191,7 @@ class Walk {
   }
 
   #mismatch(value: Json, owner: string, wanted: string, found = jsonType(value)): DecodeError {
-    // Go's decoder names fields only.
+    // Go's error paths contain only field names.
     const path = pathText(this.#path.filter((part) => typeof part === "string"));
     return new DecodeError(`json: cannot unmarshal ${found} into Go struct field ${owner}.${path} of type ${wanted}`);
   }

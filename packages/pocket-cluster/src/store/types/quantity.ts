@@ -1,5 +1,5 @@
 /**
- * Quantities ("500m", "2Gi") in the canonical form that a server answers: "0.5" becomes "500m", "1000m" becomes "1".
+ * Converts quantities ("500m", "2Gi") to Kubernetes' canonical form: "0.5" becomes "500m", "1000m" becomes "1".
  * https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/
  */
 const FORM = /^([+-]?)(\d+\.?\d*|\.\d+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+|)$/;

@@ -14,7 +14,7 @@ const SUBRESOURCES = ["status", "scale", "log", "eviction", "finalize", "binding
 function builtIn(): ServedType[] {
   return resourceTable.map((row) => {
     const shape = structShape(row.struct);
-    // Events of either group are the same objects.
+    // Both API groups share the same Event objects.
     const eventsV1 = row.group === "events.k8s.io";
     const collection = eventsV1 ? "/events" : `${row.group}/${row.resource}`;
     return {
@@ -48,7 +48,7 @@ function typeOf(row: ResourceRow): ResourceType {
   };
 }
 
-/** The types that are served now: those of the table, and those that CustomResourceDefinitions add. */
+/** The currently served types: built in, and from CustomResourceDefinitions. */
 export class Registry {
   readonly #byResource = new Map<string, ServedType>();
   readonly #byKind = new Map<string, ServedType>();

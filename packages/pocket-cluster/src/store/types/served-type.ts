@@ -8,16 +8,15 @@ import type { StructShape } from "./shape.ts";
 export interface ServedType {
   readonly type: ResourceType;
   readonly shape: StructShape;
-  /** Where its objects are kept, "apps/deployments". Two versions of a resource share them. */
+  /** Storage key, such as "apps/deployments". All versions of a resource share it. */
   readonly collection: string;
-  /** A custom resource: kept as written, with its schema's own rules. */
+  /** True for a custom resource, which is stored as written and validated by its schema. */
   readonly custom: boolean;
   /** Decodes a request body to its stored form. Throws 400 if it is invalid. */
   readonly decode: (body: JsonObject) => Decoded;
   /** Converts a stored object to this version. */
   readonly view: (object: KubeObject) => KubeObject;
   readonly rules: KindRules;
-  /** The version in which objects are kept. */
   readonly storedApiVersion: string;
   /** Field paths for a custom resource's scale subresource. */
   readonly scale?: ScalePaths;

@@ -16,7 +16,7 @@ export interface ScalarShape {
 export interface ListShape {
   readonly kind: "list";
   readonly items: Shape;
-  /** How two lists become one: as one value, as a set, or item by item, matched by `keys`. */
+  /** Merge strategy: replace the list, merge it as a set, or merge items that match by `keys`. */
   readonly merge: "atomic" | "set" | "byKey";
   readonly keys: readonly string[];
 }
@@ -40,12 +40,12 @@ export interface StructShape {
 export interface Field {
   readonly shape: Shape;
   readonly required: boolean;
-  /** Null where the field is absent. */
+  /** True if an absent field is written as null. */
   readonly written: boolean;
-  /** Filled in where the field is absent. */
+  /** Value for an absent field. */
   readonly default: Json | undefined;
   readonly enum: readonly Json[] | undefined;
-  /** Strategic merge patch. */
+  /** Merge key for strategic merge patches. */
   readonly mergeKey: string | undefined;
   readonly retainKeys: boolean;
 }
@@ -125,7 +125,7 @@ function shapeOf(row: FieldRow): Shape {
   return row.atomic === true && shape.kind === "struct" ? new AtomicStruct(shape) : shape;
 }
 
-/** A reference that changes as a whole where the structure itself would not. */
+/** Wraps a struct to make it atomic for one reference, although the type itself isn't. */
 class AtomicStruct implements StructShape {
   readonly kind = "struct";
   readonly atomic = true;

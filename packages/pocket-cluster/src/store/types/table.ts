@@ -11,22 +11,22 @@ export type ValueName =
   | "bytes" // base64
   | "quantity" // 500m, 2Gi
   | "intOrString"
-  | "any" // not looked into
+  | "any" // not validated
   | `${string}.${string}`;
 
 export interface FieldRow {
-  /** One value, or */
+  /** Type of a single value. */
   readonly is?: ValueName;
-  /** a list of them, or */
+  /** Item type of a list. */
   readonly list?: ValueName;
-  /** a map from strings to them. */
+  /** Value type of a map with string keys. */
   readonly map?: ValueName;
   /** A map whose values are lists. */
   readonly mapOfLists?: ValueName;
-  /** List: the fields that identify an item. Without `keys` and `set` a list is one value that changes as a whole. */
+  /** Fields that identify a list item. Without `keys` or `set`, the list is atomic. */
   readonly keys?: readonly string[];
   readonly set?: true;
-  /** The map changes as a whole. */
+  /** The map is replaced instead of merged. */
   readonly atomic?: true;
   readonly required?: true;
   /** Kubernetes always writes this optional field, as null if it is unset. */

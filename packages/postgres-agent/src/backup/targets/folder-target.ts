@@ -41,7 +41,7 @@ export class FolderTarget implements BackupTarget {
   }
 
   async list(prefix: string): Promise<readonly StoredObject[]> {
-    // The prefix may end within a name, so its last folder is the deepest that contains everything.
+    // The prefix may end in the middle of a name, so search from its last complete folder.
     const folder = prefix.includes("/") ? prefix.slice(0, prefix.lastIndexOf("/")) : "";
     if (folder !== "" && !isObjectName(folder)) return [];
     const entries = await readdir(join(this.#root, folder), { recursive: true, withFileTypes: true }).catch(
@@ -74,7 +74,7 @@ export class FolderTarget implements BackupTarget {
   }
 
   #pathOf(name: string): string {
-    if (!isObjectName(name)) throw new Error(`"${name}" is not the name of a backup's part`);
+    if (!isObjectName(name)) throw new Error(`"${name}" is not a valid backup object name`);
     return join(this.#root, name);
   }
 }

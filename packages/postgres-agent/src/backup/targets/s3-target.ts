@@ -90,7 +90,7 @@ export function connectToS3({ endpoint, account, key, authority, timeoutMs }: Re
     region: process.env["AWS_REGION"] ?? "us-east-1",
     forcePathStyle: endpoint !== undefined,
     credentials: { accessKeyId: account, secretAccessKey: key },
-    // Most S3-compatible storages don't support the newer checksums.
+    // Most S3-compatible services don't support the newer checksums.
     requestChecksumCalculation: "WHEN_REQUIRED",
     responseChecksumValidation: "WHEN_REQUIRED",
     maxAttempts: 2,

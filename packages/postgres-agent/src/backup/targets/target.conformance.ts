@@ -40,7 +40,7 @@ export function describeTarget(name: string, open: () => Promise<TargetUnderTest
         ["list/wal/a.gz", 13],
         ["list/wal/b.gz", 13],
       ]);
-      // This machine's clock, or that of a server on it. File systems round to their own precision.
+      // The target uses this machine's clock, but file systems round timestamps.
       for (const { modifiedAt } of found) expect(Math.abs(modifiedAt.getTime() - Date.now())).toBeLessThan(60_000);
       expect((await target.list("list/wal", signal)).length).toBe(3);
     });

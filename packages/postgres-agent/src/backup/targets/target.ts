@@ -2,7 +2,7 @@
 export interface BackupTarget {
   /**
    * Stores an object durably. If the object exists, either the old or the new content may remain, because the same name always has the same data. The
-   * exception are names that `isReplaced` accepts.
+   * only exceptions are names for which `isReplaced` is true.
    */
   put(name: string, content: Uint8Array, signal: AbortSignal): Promise<void>;
   /** Returns undefined if the object doesn't exist. */
@@ -32,7 +32,7 @@ export function isReplaced(name: string): boolean {
   return /\.partial(\.[a-z]+)*$/.test(name);
 }
 
-/** An object storage with its credentials. */
+/** Location and credentials of an object store. */
 export interface RemoteLocation {
   /** URL of the storage. Default: the public service of Amazon or Azure. */
   readonly endpoint?: string;

@@ -1,16 +1,21 @@
 import { once } from "node:events";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
+import type { IncomingMessage } from "node:http";
+import { get } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { makeTlsFiles } from "../../testing/tls-files.ts";
 import { FolderTarget } from "./folder-target.ts";
-import { describeTarget, type TargetUnderTest } from "./target.conformance.ts";
+import type { BackupTarget } from "./target.ts";
+import { describeTarget } from "./target.conformance.ts";
 import { createVolumeServer } from "./volume-server.ts";
 import { VolumeTarget } from "./volume-target.ts";
 
 const { signal } = new AbortController();
+const serverName = "portland.db.holdfast.internal";
 
 function openFolder() {
   const folder = mkdtempSync(join(tmpdir(), "backup-folder-"));
@@ -20,20 +25,33 @@ function openFolder() {
   return { folder, target: new FolderTarget(folder), close };
 }
 
-async function openVolume(key = "secret"): Promise<TargetUnderTest & { readonly volume: FolderTarget }> {
+async function openVolume(key = "secret", files = makeTlsFiles([serverName])) {
+  const tls = { served: files, trusted: files.authorities };
   const { target: volume, close } = openFolder();
-  const server = createVolumeServer(volume, () => "secret", {
-    onFailure: (error) => expect.fail(String(error)),
-  }).listen(0, "127.0.0.1");
+  const server = createVolumeServer(
+    volume,
+    () => "secret",
+    () => tls.served,
+    {
+      onFailure: (error) => expect.fail(String(error)),
+    },
+  ).listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;
-  const target = new VolumeTarget({ host: "127.0.0.1", port, key, timeoutMs: 10_000 });
+  const target: BackupTarget = new VolumeTarget({
+    host: "127.0.0.1",
+    port,
+    serverName,
+    authorities: () => tls.trusted,
+    key,
+    timeoutMs: 10_000,
+  });
   const closeAll = async () => {
     server.close();
     server.closeAllConnections();
     await close();
   };
-  return { volume, target, close: closeAll };
+  return { volume, target, port, tls, close: closeAll };
 }
 
 describeTarget("A folder", () => Promise.resolve(openFolder()));
@@ -56,6 +74,50 @@ describe("a volume at another site", () => {
     const { target, close } = await openVolume();
     for (const name of ["../outside", "%2e%2e/outside", "a/../../outside", ".hidden", "a//b"])
       await expect(target.put(name, Buffer.from("x"), signal)).rejects.toThrow(/answered 40[04]|refused/);
+    await close();
+  });
+});
+
+describe("the connection to a volume at another site", () => {
+  it("is refused if the certificate is from another authority", async () => {
+    const { target, volume, tls, close } = await openVolume();
+    tls.served = makeTlsFiles([serverName]);
+    await expect(target.put("wal/1", Buffer.from("x"), signal)).rejects.toThrow(/backup volume at .*certificate/);
+    expect(await volume.list("")).toEqual([]);
+    await close();
+  });
+
+  it("is refused if the certificate is for another site, even at the right address", async () => {
+    const { target, close } = await openVolume("secret", makeTlsFiles(["boise.db.holdfast.internal", "127.0.0.1"]));
+    await expect(target.list("", signal)).rejects.toThrow("is not in the cert's altnames");
+    await close();
+  });
+
+  it("is refused without TLS", async () => {
+    const { port, close } = await openVolume();
+    await expect(fetch(`http://127.0.0.1:${port}/livez`)).rejects.toThrow("fetch failed");
+    await close();
+  });
+
+  it("follows a rotation without a restart, and then refuses the old certificate", async () => {
+    const { target, tls, close } = await openVolume();
+    const [old, next] = [tls.served, makeTlsFiles([serverName])];
+    await target.put("wal/1", Buffer.from("x"), signal);
+    tls.trusted = next.authorities + old.authorities;
+    await target.put("wal/2", Buffer.from("x"), signal);
+    // An open connection must not outlive the trust in its authority.
+    tls.trusted = next.authorities;
+    await expect(target.list("", signal)).rejects.toThrow("certificate");
+    tls.served = next;
+    expect(await target.list("", signal)).toHaveLength(2);
+    await close();
+  });
+
+  it.each(["/livez", "/metrics"])("needs no server name or signature for %s", async (path) => {
+    const { port, close } = await openVolume();
+    const request = get({ host: "127.0.0.1", port, path, rejectUnauthorized: false });
+    const [response] = (await once(request, "response")) as [IncomingMessage];
+    expect(response.resume().statusCode).toBe(200);
     await close();
   });
 });

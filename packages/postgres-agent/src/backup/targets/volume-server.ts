@@ -1,5 +1,7 @@
 import { timingSafeEqual } from "node:crypto";
-import { createServer, type IncomingMessage, type Server } from "node:http";
+import type { IncomingMessage } from "node:http";
+import { createServer, type Server } from "node:https";
+import type { TlsFiles } from "../../tls.ts";
 import { sha256, signRequest } from "./signature.ts";
 import { isObjectName, isReplaced, type BackupTarget } from "./target.ts";
 
@@ -20,10 +22,13 @@ export interface VolumeEvents {
 /**
  * Lets other sites store backups on this site's volume. They can list, read and add objects, but neither delete nor change them, so that an attacker at one
  * site can't destroy its backups here. Only the site with the volume deletes objects.
+ *
+ * The server authenticates with the certificate of this site, and clients with a signature. `tls` returns the current files.
  */
 export function createVolumeServer(
   volume: BackupTarget,
   key: () => string,
+  tls: () => TlsFiles,
   { onFailure, onTime, metrics }: VolumeEvents,
 ): Server {
   // Write one object at a time, so that a concurrent second request with the same name is compared with the first.
@@ -55,6 +60,13 @@ export function createVolumeServer(
         if (status < 300 && request.url?.startsWith(OBJECTS_PATH) && !Number.isNaN(time)) onTime?.(new Date(time));
       })
       .catch(onFailure);
+  });
+  let loaded: TlsFiles | undefined;
+  // Runs before the handshake, so that a renewed certificate needs no restart.
+  server.prependListener("connection", () => {
+    if (loaded === tls()) return;
+    loaded = tls();
+    server.setSecureContext({ cert: loaded.certificate, key: loaded.key });
   });
   return server.on("error", onFailure);
 }

@@ -1,5 +1,5 @@
 import { lookup } from "node:dns/promises";
-import { request } from "node:http";
+import { request } from "node:https";
 import { signRequest } from "./signature.ts";
 import type { BackupTarget, StoredObject } from "./target.ts";
 import { OBJECTS_PATH } from "./volume-server.ts";
@@ -7,6 +7,10 @@ import { OBJECTS_PATH } from "./volume-server.ts";
 export interface VolumeLocation {
   readonly host: string;
   readonly port: number;
+  /** Name that the server's certificate must have. It identifies the site, whatever its address is. */
+  readonly serverName: string;
+  /** Returns the trusted certificate authorities. Called for each request, because a rotation changes them. */
+  readonly authorities: () => string;
   readonly key: string;
   readonly timeoutMs: number;
 }
@@ -42,13 +46,15 @@ export class VolumeTarget implements BackupTarget {
   }
 
   async #ask(method: string, path: string, content: Uint8Array, signal: AbortSignal): Promise<Buffer | undefined> {
-    const { host, port, key, timeoutMs } = this.#location;
+    const { host, port, serverName, authorities, key, timeoutMs } = this.#location;
     const { address } = await lookup(host);
     return await new Promise((resolve, reject) => {
       const sent = request(
         {
           host: address,
           port,
+          servername: serverName,
+          ca: authorities(),
           method,
           path,
           headers: {
@@ -70,7 +76,9 @@ export class VolumeTarget implements BackupTarget {
           });
         },
       );
-      sent.on("error", reject);
+      sent.on("error", (cause) =>
+        reject(new Error(`the request to the backup volume at ${host} failed: ${cause.message}`, { cause })),
+      );
       sent.end(content);
     });
   }

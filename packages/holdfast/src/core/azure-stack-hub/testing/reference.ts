@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** Facts gathered for this project, beside its work tree and not part of it. Undefined where they are absent; in CI that is an error. */
+/** Location of the reference data, outside the repository. Undefined if it is missing, which is an error in CI. */
 export const reference = findReference();
 
 export function referenceJson(path: string): unknown {

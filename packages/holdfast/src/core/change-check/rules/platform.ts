@@ -5,7 +5,7 @@ import { compareVersions } from "../versions.ts";
 
 /** Properties of a Hub or its cluster that can't be changed, with their description. */
 const fixed: readonly (readonly [key: "portalUrl" | "identity" | "subscription" | "resourceGroup", what: string])[] = [
-  ["portalUrl", "stands on the Hub"],
+  ["portalUrl", "runs on the Hub"],
   ["identity", "is on a Hub whose identity provider is"],
   ["subscription", "was deployed into the subscription"],
   ["resourceGroup", "was deployed into the resource group"],

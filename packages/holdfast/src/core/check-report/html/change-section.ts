@@ -7,7 +7,7 @@ import type { Content, Markup } from "./markup.ts";
 
 const SETS_MAX = 20;
 
-/** Shows improvements in green and regressions in red, without what is the same. */
+/** Shows improvements in green and regressions in red. Omits unchanged results. */
 export function changeSection({ change }: CheckReport): Markup | undefined {
   if (change === undefined) return undefined;
   const { findings, capabilities, recovery, against } = change;
@@ -15,7 +15,7 @@ export function changeSection({ change }: CheckReport): Markup | undefined {
   return markup`<section id="change">
     <h2>What changes</h2>
     <p class="lead">
-      Compared with ${against}. ${nothing ? "No change in findings or predictions." : "What is the same in both isn't shown."}
+      Compared with ${against}. ${nothing ? "No change in findings or predictions." : "Unchanged results are omitted."}
     </p>
     ${findingList("New findings", "worse", findings.appeared)}
     ${findingList("Resolved findings", "better", findings.gone)}

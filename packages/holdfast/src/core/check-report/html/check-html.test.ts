@@ -31,7 +31,7 @@ describe("the page", () => {
 
   it("counts an outage that a person has to end, and says what can never take over (R18)", () => {
     const page = checkHtml(exampleReport("ratings-azure-stack-hub"));
-    const card = page.slice(page.indexOf("Longest outage"), page.indexOf("Data lost at most"));
+    const card = page.slice(page.indexOf("Longest outage"), page.indexOf("Maximum data loss"));
     for (const words of ["15 min 12 s", "if site seattle fails", "needs manual action"]) {
       expect(card).toContain(words);
     }
@@ -40,7 +40,7 @@ describe("the page", () => {
     const alone = checkHtml(
       exampleReport("ratings", { edits: [["durability: replicated", "durability: local-only"]] }),
     );
-    expect(alone.slice(alone.indexOf("Longest outage"), alone.indexOf("Data lost at most"))).toContain(
+    expect(alone.slice(alone.indexOf("Longest outage"), alone.indexOf("Maximum data loss"))).toContain(
       "until it is repaired",
     );
   });

@@ -17,8 +17,8 @@ import { weakPointsOf } from "./weak-points.ts";
 import type { Weakness } from "./weak-points.ts";
 
 /**
- * A self-contained page without scripts or external fonts and pictures, so that it can be mailed, archived, and read offline. Contains no date: the
- * same file creates the same bytes.
+ * A self-contained page without scripts or external fonts and pictures, so that it can be mailed, archived, and read
+ * offline. Contains no date: the output is reproducible.
  */
 export function checkHtml(report: CheckReport): string {
   const { fleet } = report.parsed;

@@ -131,7 +131,7 @@ describe("the layout of a fleet of 1 to 10 sites", () => {
   });
 });
 
-/** A line may touch the edge that it begins or ends at, and no more. */
+/** A line may touch a box only at its endpoints. */
 function crosses(line: Rectangle, place: Rectangle): boolean {
   return overlap(
     { x: line.x - 0.1, y: line.y - 0.1, width: line.width + 0.2, height: line.height + 0.2 },

@@ -26,7 +26,7 @@ const PLACES_SIDE_BY_SIDE_MAX = 6;
 
 export function layOutFleet(picture: FleetPicture): FleetLayout {
   const [upper, lower] = splitRows(picture.places);
-  // The labels between more sites would make the drawing too wide to read.
+  // Large fleets use a compact layout, because link labels would make the diagram too wide.
   const isLarge = picture.places.length > PLACES_SIDE_BY_SIDE_MAX;
   const placeWidth = isLarge ? 236 : 268;
   const boxOf = (box: PlaceBox) => ({ ...box, width: placeWidth });
@@ -133,7 +133,7 @@ interface Wanted {
   readonly toUpper: boolean;
 }
 
-/** Few sites are in one row, with the witness below. Many are in two equal rows, with the witness in the middle of the lower one. */
+/** A small fleet has one row, with the witness below. A large one has two equal rows, with the witness in the middle of the lower one. */
 function splitRows(places: readonly PlaceBox[]): [upper: readonly PlaceBox[], lower: readonly PlaceBox[]] {
   const sites = places.filter(({ role }) => role === "site");
   const witness = places.filter(({ role }) => role === "witness");

@@ -181,7 +181,7 @@ function dataRows({ stores, backups }: Fleet, site: SiteName, weak: WeakPoints):
     if (store.engine === "postgresql") {
       const place = store.sites.indexOf(site);
       if (place === -1) return [];
-      return [{ icon: "data", text: `${store.name}: ${place === 0 ? "primary at first" : "standby"}`, weakness }];
+      return [{ icon: "data", text: `${store.name}: ${place === 0 ? "initial primary" : "standby"}`, weakness }];
     }
     return store.members
       .filter((member) => member.site === site)

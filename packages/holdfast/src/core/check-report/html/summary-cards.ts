@@ -19,7 +19,7 @@ export function verdictOf(report: CheckReport): {
 /** The most important values. */
 export function summaryCards(report: CheckReport): Markup {
   return markup`<section class="cards">
-    ${availabilityCards(report)}${recoveryCard("Longest outage", "rto", report)}${recoveryCard("Data lost at most", "rpo", report)}${findingsCard(report)}
+    ${availabilityCards(report)}${recoveryCard("Longest outage", "rto", report)}${recoveryCard("Maximum data loss", "rpo", report)}${findingsCard(report)}
   </section>`;
 }
 

@@ -11,7 +11,7 @@ export function unusableHtml({ file, problems }: UnusableFile): string {
   return reportPage({
     title: `${file}: can't be used`,
     heading: file,
-    subtitle: "Fix these problems first. The design can't be checked before.",
+    subtitle: "Fix these problems so that the design can be checked.",
     verdict: { mark: "✗", words: "can't be used", kind: "bad" },
     main: markup`<section id="problems">
               <h2>Problems <span class="count">${problems.length}</span></h2>

@@ -7,7 +7,7 @@ import { escapeXml } from "./escape-xml.ts";
 /**
  * Writes JUnit XML for Azure Pipelines (PublishTestResults) and Jenkins: a suite per rule, a failed test case per error and warning, a skipped one
  * per suppressed finding, a passed one with text per advice, and a passed one for a rule without findings. Uses only features that all consumers
- * support, and no times: the same file creates the same bytes.
+ * support, and no timestamps, so the output is reproducible.
  */
 export function checkJunit(report: CheckReport): string {
   const suites = rulesOf(report).map(({ id, asks }) => ({

@@ -9,12 +9,12 @@ import type { CheckReport } from "../check-report.ts";
 
 interface Variant {
   readonly edits?: readonly Edit[];
-  /** The old file is the example with these edits; absent: there is none. */
+  /** Edits that turn the example into the previous fleet file. Omit to skip the comparison. */
   readonly against?: readonly Edit[];
   readonly today?: string;
 }
 
-/** What `holdfast check` finds out about an example, or about one with a few changes. */
+/** Returns the `holdfast check` report for an example, with optional edits. */
 export function exampleReport(
   name: ExampleName,
   { edits = [], against, today = "2026-01-01" }: Variant = {},

@@ -24,7 +24,7 @@ export function htmlProblems(page: string): string[] {
   const rest = body.replace(/<(\/?)([a-zA-Z][\w-]*)((?:\s+[\w-]+(?::[\w-]+)?(?:="[^"]*")?)*)\s*(\/?)>/g, "");
   if (/[<>]/.test(rest)) problems.push(`a bare bracket: ${/.{0,40}[<>].{0,40}/.exec(rest)?.[0] ?? ""}`);
   if (/&(?!(?:amp|lt|gt|quot|#39);)/.test(rest)) problems.push("a bare ampersand");
-  if (/@import|url\((?!#)/.test(page)) problems.push("something from elsewhere");
+  if (/@import|url\((?!#)/.test(page)) problems.push("an external resource");
   if (/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/.test(page))
     problems.push("a control character");
   return problems;

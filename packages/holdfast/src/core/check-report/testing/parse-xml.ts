@@ -1,4 +1,4 @@
-/** A small and strict reader of the XML that we write, so that a test sees what a consumer would: anything unexpected throws. */
+/** A minimal, strict parser for testing our XML output. Throws on unexpected input. */
 export interface XmlElement {
   readonly name: string;
   readonly attributes: Readonly<Record<string, string>>;
@@ -29,16 +29,16 @@ export function parseXml(xml: string): XmlElement {
       parent.text += unescape(text);
     }
   }
-  if (end !== xml.length) throw new Error(`this is no XML: ${xml.slice(end, end + 80)}`);
+  if (end !== xml.length) throw new Error(`invalid XML: ${xml.slice(end, end + 80)}`);
   const [element, ...more] = root.children;
-  if (element === undefined || more.length > 0 || open.length > 1) throw new Error("not one element");
+  if (element === undefined || more.length > 0 || open.length > 1) throw new Error("expected exactly one root element");
   return element;
 }
 
 function readAttributes(text: string): Record<string, string> {
   const attributes: Record<string, string> = {};
   for (const [, name = "", value = ""] of text.matchAll(/ ([\w-]+)="([^"]*)"/g)) {
-    if (name in attributes) throw new Error(`${name} is there twice`);
+    if (name in attributes) throw new Error(`duplicate attribute ${name}`);
     attributes[name] = unescape(value);
   }
   return attributes;
@@ -49,7 +49,7 @@ function unescape(text: string): string {
     throw new Error("a character that XML cannot hold");
   return text.replace(/&(?:#(\d+)|(\w+))?;?/g, (entity, code?: string, name?: string) => {
     const character = code === undefined ? ENTITIES[name ?? ""] : String.fromCodePoint(Number(code));
-    if (character === undefined || !entity.endsWith(";")) throw new Error(`${entity} is no entity`);
+    if (character === undefined || !entity.endsWith(";")) throw new Error(`${entity} is not a valid entity`);
     return character;
   });
 }

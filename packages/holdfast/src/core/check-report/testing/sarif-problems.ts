@@ -18,7 +18,7 @@ const word =
   (value, path) =>
     words.includes(value as string) ? [] : [`${path}: not one of ${words.join(", ")}`];
 const bag: Check = (value, path) => (isObject(value) ? [] : [`${path}: no property bag`]);
-/** RFC 3986: what a reference may hold; code scanning shows relative ones only. */
+/** Checks the characters of a URI reference (RFC 3986). Code scanning shows only relative references. */
 const uri: Check = (value, path) =>
   typeof value === "string" && /^(?:[A-Za-z0-9._~!$&'()*+,;=:@/?#[\]-]|%[0-9A-Fa-f]{2})+$/.test(value)
     ? []
@@ -102,7 +102,7 @@ export function sarifProblems(value: unknown): string[] {
     const ids = driver.rules.map(({ id }) => id);
     const inAllOrNone = (key: string) => new Set(results.map((one) => key in one)).size <= 1;
     return [
-      ...(new Set(ids).size === ids.length ? [] : ["two rules have one id"]),
+      ...(new Set(ids).size === ids.length ? [] : ["duplicate rule ID"]),
       ...results.flatMap(({ ruleId, ruleIndex }) =>
         ids[ruleIndex as number] === ruleId ? [] : [`rule ${String(ruleIndex)} is not ${String(ruleId)}`],
       ),

@@ -11,7 +11,7 @@ export const applyPermission: ClusterCheck = {
     if (denied.length === 0) return;
     const more = denied.length > SHOWN ? ` and ${denied.length - SHOWN} more` : "";
     yield {
-      message: `your login may not deploy the fleet (missing: ${denied.slice(0, SHOWN).join(", ")}${more})`,
+      message: `your login lacks permissions to deploy the fleet (missing: ${denied.slice(0, SHOWN).join(", ")}${more})`,
       hint: `Ask an administrator for the permissions, for example: ${kubectl} create clusterrolebinding holdfast-deployer --clusterrole cluster-admin --user "$(${kubectl} auth whoami -o jsonpath='{.status.userInfo.username}')"`,
     };
   },

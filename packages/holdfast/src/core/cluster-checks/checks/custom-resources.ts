@@ -42,7 +42,7 @@ export const customResources: ClusterCheck = {
       const install = INSTALL[group];
       if (install !== undefined && addons.install.includes(install.addon)) continue;
       yield {
-        message: `the cluster doesn't know ${[...kinds].join(", ")} of ${group}`,
+        message: `the cluster has no CRD for ${[...kinds].join(", ")} of ${group}`,
         hint:
           install === undefined
             ? `Install the operator that provides ${group}.`

@@ -31,7 +31,7 @@ export const loadBalancerAddress: ClusterCheck = {
     for (const address of new Set(wanted.flatMap(({ spec }) => (spec as Service["spec"]).loadBalancerIP ?? []))) {
       if (pools === undefined || pools.some((pool) => contains(pool, address))) continue;
       yield {
-        message: `the address ${address} in the fleet file is in none of the cluster's pools (${pools.join(", ") || "there are none"})`,
+        message: `the address ${address} in the fleet file isn't in any of the cluster's address pools (${pools.join(", ") || "there are none"})`,
         hint: "Add it to an IPAddressPool (MetalLB) or CiliumLoadBalancerIPPool, or change the address in the fleet file.",
       };
     }
@@ -39,8 +39,9 @@ export const loadBalancerAddress: ClusterCheck = {
 };
 
 /**
- * Returns a Service that shows whether the cluster gives addresses, if nothing else does. It asks for an address of the fleet, because some clusters give only
- * addresses that are asked for. Undefined if a test is unnecessary, or if it would order a load balancer from a cloud provider.
+ * Returns a test Service to check whether the cluster assigns addresses. It requests one of the fleet's
+ * addresses, because some clusters assign only explicitly requested ones. Undefined if a test is unnecessary, or if it
+ * would provision a load balancer from a cloud provider.
  */
 export function balancerTrial(cluster: ObservedCluster, namespace: string): Manifest | undefined {
   const { manifests, objects } = cluster;
@@ -92,7 +93,7 @@ function contains(pool: string, address: string): boolean {
   return first !== undefined && last !== undefined && first <= asked && asked <= last;
 }
 
-/** Nodes of a cloud provider have its ID. Small distributions include their own load balancer. */
+/** Cloud nodes have a provider ID. Small distributions include their own load balancer. */
 function hasCloud({ objects }: ObservedCluster): boolean {
   const byProvider = objects.nodes?.some(({ spec }) =>
     /^(azure|aws|gce|openstack|ibm|oci|digitalocean|hcloud):/.test(spec.providerID ?? ""),

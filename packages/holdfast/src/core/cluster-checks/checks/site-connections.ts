@@ -60,7 +60,7 @@ function repair({ to, address, part }: Contact, { kind }: ContactProblem, from: 
       };
     case "certificate-authority":
       return {
-        hint: `Another server than ${to}'s API server responds at ${address}: another cluster, or a proxy that terminates TLS. Correct the address, or configure the proxy to pass TLS through.`,
+        hint: `A server other than ${to}'s API server responds at ${address}: another cluster, or a proxy that terminates TLS. Correct the address, or configure the proxy to pass TLS through.`,
       };
     case "closed":
       return { hint: `Check the address and port, and whether the service runs: holdfast status` };

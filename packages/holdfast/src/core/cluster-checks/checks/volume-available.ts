@@ -21,7 +21,7 @@ export const volumeAvailable: ClusterCheck = {
     });
     const pending = claims.filter((claim) => !persistentVolumes.some((volume) => belongsTo(volume, claim)));
     const free = new Set(persistentVolumes.filter(isFree));
-    // Kubernetes gives a claim the smallest volume that fits, in any order of the claims. The largest first needs the fewest new volumes.
+    // Kubernetes binds claims in any order, each to the smallest volume that fits. Matching the largest first needs the fewest new volumes.
     for (const claim of pending.toSorted((a, b) => b.bytes - a.bytes)) {
       const [smallest] = [...free].filter((each) => suits(each, claim)).toSorted((a, b) => bytesOf(a) - bytesOf(b));
       if (smallest !== undefined) {
@@ -40,7 +40,7 @@ export const volumeAvailable: ClusterCheck = {
   },
 };
 
-/** True if the claim has the volume, or if the volume is reserved for it. */
+/** True if the volume is bound to the claim or reserved for it. */
 function belongsTo({ spec: { claimRef }, status }: PersistentVolume, { namespace, name }: WantedClaim): boolean {
   return claimRef?.name === name && claimRef.namespace === namespace && status?.phase !== "Released";
 }

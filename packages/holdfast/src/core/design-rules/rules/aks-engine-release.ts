@@ -38,7 +38,7 @@ function problemOf(version: string): Omit<Violation, "path"> | undefined {
   if (release === undefined) {
     const known = engineReleases.map((one) => one.version);
     return {
-      message: `AKS Engine ${version} can't be checked: holdfast knows the releases ${String(known.at(-1))} to ${newest.version}`,
+      message: `AKS Engine ${version} can't be checked: holdfast has data for releases ${String(known.at(-1))} to ${newest.version}`,
       hint: didYouMean(version, known) ?? take,
     };
   }

@@ -8,7 +8,7 @@ export const autoscaling: DesignRule = {
   id: "autoscaling",
   severity: "warning",
   requirements: ["R38", "R51", "R52"],
-  asks: "Components that scale by CPU have a CPU request, a maximum above their minimum, and a target with some reserve.",
+  asks: "Components that scale by CPU have a CPU request, a maximum above their minimum, and a target with some headroom.",
   why: "The autoscaler compares the CPU in use with the CPU requested. If a site fails, the other sites get its users immediately, and must be able to scale.",
   example: {
     broken: "replicas: { min: 2, max: 2, targetCpu: 30% }",

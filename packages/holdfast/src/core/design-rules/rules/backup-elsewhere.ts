@@ -6,7 +6,7 @@ export const backupElsewhere: DesignRule = {
   severity: "error",
   requirements: ["R83", "R97", "R98", "R99"],
   asks: "Every store has backups, and none is kept at the site where it was taken.",
-  why: "A backup at the same site is lost together with the data. A replica isn't a backup, because it also copies wrong deletions.",
+  why: "A backup at the same site is lost together with the data. A replica isn't a backup, because it also copies accidental deletions.",
   example: { broken: "targets: [portland]", fixed: "targets: [portland, seattle]" },
   *check({ stores, backups, sites }) {
     const buildings = new Map<string, string>(sites.map((site) => [site.name, site.location.dataCentre]));
@@ -15,7 +15,7 @@ export const backupElsewhere: DesignRule = {
         yield {
           path: ["stores", index, "name"],
           severity: "warning",
-          message: `${store.name} has no backups, and replicas don't protect against a wrong deletion`,
+          message: `${store.name} has no backups, and replicas don't protect against accidental deletion`,
           hint: `Add to backups: { store: ${store.name}, schedule: "0 2 * * *", targets: [...] }`,
         };
       }

@@ -39,22 +39,20 @@ describe("backup-plan (R83, R89, R97, R98)", () => {
       "warning backups[0].external[0].encrypted",
     ),
     {
-      what: "refuses backups rarer than the RPO where nothing else has the data",
+      what: "refuses an RPO below the lag of the WAL archive where nothing else has the data",
       example: "ratings",
       edits: [
-        ["rpo: 0s", "rpo: 1h"],
+        ["rpo: 0s", "rpo: 30s"],
         ["durability: replicated", "durability: local-only"],
       ],
       findings: ["error backups[0].schedule"],
     },
     {
-      what: "takes backups as often as the RPO",
+      what: "accepts daily backups for an RPO of an hour, because WAL is archived continuously",
       example: "ratings",
       edits: [
         ["rpo: 0s", "rpo: 1h"],
         ["durability: replicated", "durability: local-only"],
-        [SCHEDULE, 'schedule: "0 * * * *"'],
-        ["keep: 14", "keep: 168"],
       ],
       findings: [],
     },

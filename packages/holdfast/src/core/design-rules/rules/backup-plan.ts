@@ -1,9 +1,9 @@
-import { formatDuration, longestGapMs } from "../../spec/index.ts";
+import { formatDuration, longestGapMs, WAL_ARCHIVE_LAG_MS } from "../../spec/index.ts";
 import type { Backup, Fleet, Store } from "../../spec/index.ts";
 import type { DesignRule, Path, Violation } from "../rule.ts";
 
 const DAY_MS = 86_400_000;
-/** A wrong deletion is often noticed only after a weekend. */
+/** An accidental deletion is often noticed only after a weekend. */
 const SHORTEST_REACH_MS = 7 * DAY_MS;
 const LONGEST_BETWEEN_REHEARSALS_MS = 100 * DAY_MS;
 
@@ -41,19 +41,21 @@ function* checkSchedule(
   path: Path,
 ): Iterable<Violation> {
   const { rpoMs } = objectives;
+  const archivesWal = store.engine === "postgresql";
+  const lossMs = archivesWal ? WAL_ARCHIVE_LAG_MS : gapMs;
   // Only a replica at another site has the writes after the last backup. For an RPO of 0, replicated-store asks for one.
-  if (rpoMs !== undefined && rpoMs > 0 && gapMs > rpoMs && !isReplicated(store)) {
+  if (rpoMs !== undefined && rpoMs > 0 && lossMs > rpoMs && !isReplicated(store)) {
     yield {
       path: [...path, "schedule"],
       severity: "error",
-      message: `${store.name} has no replica at another site: if its site is lost, up to ${formatDuration(gapMs)} of writes are lost, but the RPO is ${formatDuration(rpoMs)}`,
-      hint: "Replicate the store to another site, or take backups at least as often as the RPO requires.",
+      message: `${store.name} has no replica at another site: if its site is lost, up to ${formatDuration(lossMs)} of writes are lost, but the RPO is ${formatDuration(rpoMs)}`,
+      hint: `Replicate the store to another site${archivesWal ? "" : ", or take backups at least as often as the RPO requires"}.`,
       related: [{ path: ["objectives", "rpo"], message: "the objective" }],
     };
   } else if (gapMs > DAY_MS) {
     yield {
       path: [...path, "schedule"],
-      message: `backups are up to ${formatDuration(gapMs)} apart: restoring one after a wrong deletion loses all later writes`,
+      message: `backups are up to ${formatDuration(gapMs)} apart: ${archivesWal ? "a restore must replay all WAL since the last one" : "restoring one after an accidental deletion loses all later writes"}`,
       hint: 'Take a backup every day: schedule: "0 2 * * *"',
     };
   }

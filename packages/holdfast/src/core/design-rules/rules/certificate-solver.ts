@@ -48,7 +48,7 @@ function* checkHttp01({ sites, traffic }: Fleet, solver: AcmeSolver): Iterable<V
   if (sites.length > 1) {
     yield {
       path: [...SOLVER, "kind"],
-      message: `certificates can't be renewed reliably: ${sites.length} sites share ${traffic.host}, and the check by HTTP may reach a site that didn't request the certificate`,
+      message: `certificates can't be renewed reliably: ${sites.length} sites share ${traffic.host}, and the HTTP challenge may reach a site that didn't request the certificate`,
       hint: "Use kind: dns-01",
     };
     return;

@@ -36,7 +36,7 @@ interface Place {
   readonly name: string;
   readonly network: Network;
   readonly path: Path;
-  /** Pods get addresses of the network itself. */
+  /** Pods get their addresses from the virtual network. */
   readonly podsInNetwork: boolean;
   /** Linked by a VPN or a private line, not over the Internet. */
   readonly peers: string[];

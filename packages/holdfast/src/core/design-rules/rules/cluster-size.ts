@@ -27,7 +27,7 @@ function* checkControlPlane({ controlPlane: { count } }: Cluster, cluster: Path)
   if (count < 3) {
     yield {
       path,
-      message: `the cluster fails with the first machine: it has only ${count === 1 ? "one control-plane node" : `${count} control-plane nodes`}`,
+      message: `one machine failure stops the cluster: it has only ${count === 1 ? "one control-plane node" : `${count} control-plane nodes`}`,
       hint: "Use 3 or 5. The number can't be changed after the cluster is built.",
     };
   } else if (count % 2 === 0 || count > 5) {

@@ -62,12 +62,12 @@ function* checkPlace({ site, range, subnet, block }: Plan, path: Path): Iterable
   } else if (block.last > last) {
     yield {
       ...end,
-      message: `the control plane of ${site.name} needs ${hubLimits.controlPlaneAddresses} addresses, ${whole}, but ${range} ends before`,
+      message: `the control plane of ${site.name} needs ${hubLimits.controlPlaneAddresses} addresses, ${whole}, but they extend past the end of ${range}`,
     };
   } else if ((block.first % 256) + hubLimits.controlPlaneAddresses - 1 > 255) {
     yield {
       ...end,
-      message: `AKS Engine can't use the addresses ${whole}, because only their last number may change`,
+      message: `AKS Engine can't use the addresses ${whole}, because they may differ only in the last octet`,
     };
   } else if (block.first < away && away + hubLimits.controlPlaneAddresses - 1 <= last) {
     yield {

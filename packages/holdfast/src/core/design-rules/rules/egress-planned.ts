@@ -48,7 +48,7 @@ function* checkPlace(fleet: Fleet, place: Member, path: Path): Iterable<Violatio
   }
 }
 
-/** A firewall checks host and port, not the purpose. For hosts whose names only their owner knows, any entry with the same purpose is accepted. */
+/** A firewall checks host and port, not the purpose. If the exact host isn't known, any entry with the same purpose is accepted. */
 function serves(destination: EgressDestination, { purpose, to }: EgressNeed): boolean {
   if (to === undefined) return destination.purpose === purpose;
   if (destination.port !== to.port) return false;

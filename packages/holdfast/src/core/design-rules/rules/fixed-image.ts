@@ -10,10 +10,14 @@ export const fixedImage: DesignRule = {
   asks: "Images have a version tag or a digest that always refers to the same image.",
   why: "With a tag such as latest, sites may run different versions, each restart may change the version, and a rollback is impossible.",
   *check(fleet) {
-    for (const [index, { image }] of fleet.application.components.entries()) {
+    for (const [index, { name, image }] of fleet.application.components.entries()) {
       const problem = problemOf(image);
       if (problem === undefined) continue;
-      yield { path: ["application", "components", index, "image"], message: problem, hint: HINT };
+      yield {
+        path: ["application", "components", index, "image"],
+        message: `${name} runs ${image} ${problem}`,
+        hint: HINT,
+      };
     }
     for (const { path, title, pod } of packageWorkloads(fleet)) {
       for (const { image = "" } of [...(pod.initContainers ?? []), ...pod.containers]) {

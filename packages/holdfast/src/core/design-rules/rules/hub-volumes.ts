@@ -50,7 +50,7 @@ export const hubVolumes: DesignRule = {
       if (!withVolumes.has(site.name) || azureDiskCsiDriverVersionFor(version) !== undefined) continue;
       yield {
         path: ["sites", index, "cluster", "kubernetesVersion"],
-        message: `the stores of ${site.name} need volumes, but holdfast knows no version of azuredisk-csi-driver for Kubernetes ${version}`,
+        message: `the stores of ${site.name} need volumes, but holdfast lists no version of azuredisk-csi-driver for Kubernetes ${version}`,
         hint: "Find the chart's version for this Kubernetes version, or use a Kubernetes version from AKS Engine's documentation.",
       };
     }

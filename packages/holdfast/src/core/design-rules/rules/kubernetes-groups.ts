@@ -5,7 +5,7 @@ export const kubernetesGroups: DesignRule = {
   id: "kubernetes-groups",
   severity: "warning",
   requirements: ["R110", "R116", "R117", "R119"],
-  asks: "Each cluster has a group with its own role to operate the application, only few users are cluster-admin, and no group can change both Azure and Kubernetes.",
+  asks: "Each cluster has a group with its own role to operate the application, only a few users are cluster-admin, and no group can change both Azure and Kubernetes.",
   why: "A cluster doesn't use the Hub's directory. Without roles, all operators share the administrator's credentials.",
   example: {
     broken: "roles: [{ plane: azure, role: Reader }]",

@@ -6,7 +6,7 @@ export const kubernetesVersion: DesignRule = {
   severity: "error",
   requirements: ["R20", "R124", "R125"],
   asks: "The site's release of AKS Engine supports the Kubernetes version on Azure Stack Hub.",
-  why: "Each release supports two or three versions, and stops before the deployment for others.",
+  why: "Each release supports two or three versions, and refuses to deploy any other.",
   example: { broken: "kubernetesVersion: 1.34.9", fixed: "kubernetesVersion: 1.34.4" },
   *check(fleet) {
     for (const { site, index } of hubSitesOf(fleet)) {

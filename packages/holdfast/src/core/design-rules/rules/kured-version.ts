@@ -15,7 +15,7 @@ export const kuredVersion: DesignRule = {
       if (kuredVersionFor(version) !== undefined) continue;
       yield {
         path: ["sites", index, "cluster", "kubernetesVersion"],
-        message: `kured can't reboot the nodes of ${site.name}: holdfast knows no version of it for Kubernetes ${version}`,
+        message: `kured can't reboot the nodes of ${site.name}: holdfast lists no kured version for Kubernetes ${version}`,
         hint: "Use a Kubernetes version that kured supports, or set reboots: manual and reboot the nodes yourself.",
         related: [{ path: ["maintenance", "reboots"], message: "kured is enabled here" }],
       };

@@ -21,7 +21,7 @@ export const nodeSshKey: DesignRule = {
     for (const { site, index } of hubSitesOf(fleet)) {
       const [type = "", key = ""] = site.cluster.ssh.publicKey.split(" ");
       const path = ["sites", index, "cluster", "ssh", "publicKey"];
-      const hint = "Create a key with `ssh-keygen -t rsa -b 4096`, and use its public part here.";
+      const hint = "Create a key with `ssh-keygen -t rsa -b 4096`, and enter the public key here.";
       if (type !== "ssh-rsa") {
         yield {
           path,

@@ -8,7 +8,7 @@ export const objectivesSet: DesignRule = {
   severity: "advice",
   requirements: ["R89"],
   asks: "The file defines objectives for availability, RTO and RPO that are consistent with each other.",
-  why: "Without objectives, the design can't be checked, and during an outage it is unclear which data loss or downtime is acceptable.",
+  why: "Without objectives, the design can't be checked, and during an outage it is unclear how much data loss or downtime is acceptable.",
   example: { broken: "availability: 99.99999%", fixed: "availability: 99.9%" },
   *check({ objectives }) {
     const { availabilityPercent, rtoMs, rpoMs } = objectives;

@@ -14,7 +14,7 @@ export const ownNamespace: DesignRule = {
     if (!TAKEN.includes(namespace) && !namespace.startsWith("kube-")) return;
     yield {
       path: ["application", "namespace"],
-      message: `the namespace ${namespace} is also used by others`,
+      message: `the namespace ${namespace} is shared with other workloads`,
       hint: "Use a namespace named after the application.",
     };
   },

@@ -7,7 +7,7 @@ export const packageHooks: DesignRule = {
   severity: "warning",
   requirements: ["R35"],
   asks: "Charts don't need hooks that Helm runs when it deletes or rolls back a release.",
-  why: "holdfast doesn't run these hooks. What they clean up or save must be done manually.",
+  why: "holdfast doesn't run these hooks. Any cleanup or backup that they perform must be done manually.",
   *check(fleet) {
     for (const { path, name, objects } of packageObjects(fleet)) {
       for (const object of objects) {

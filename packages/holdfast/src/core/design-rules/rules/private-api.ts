@@ -59,7 +59,7 @@ function* checkHost(site: HubSite, host: string, index: number, path: Path): Ite
       message: `the Kubernetes API of ${site.name} is at ${internal}, not at ${host}`,
       hint: `Use kubernetesApi: ${where}, or change firstControlPlaneAddress to match.`,
       related: [
-        { path: ["sites", index, "network", "firstControlPlaneAddress"], message: "the address follows from this" },
+        { path: ["sites", index, "network", "firstControlPlaneAddress"], message: "the address is derived from this" },
       ],
     };
   }

@@ -5,7 +5,7 @@ export const protectedLinks: DesignRule = {
   id: "protected-links",
   severity: "error",
   requirements: ["R5", "R64", "R65"],
-  asks: "Replication between sites uses a VPN or a private line. Over the Internet, it uses TLS and public addresses.",
+  asks: "Replication between sites uses a VPN or a private line. Only MongoDB may cross the Internet, with TLS and public addresses.",
   why: "Operators of networks between the sites can read and change everything that isn't encrypted.",
   example: {
     broken: "- { between: [seattle, portland], kind: public, latency: 4ms, bandwidth: 200Mbps }",
@@ -26,12 +26,12 @@ export const protectedLinks: DesignRule = {
           store.engine === "postgresql" ? store.sites : store.members.map((member) => member.site);
         return between.every((name) => members.includes(name));
       });
-      // MongoDB's members require TLS. PostgreSQL's replication between sites isn't encrypted.
+      // MongoDB's members always require TLS. PostgreSQL needs a private link in every mode, because `tls` can be lowered later.
       const plain = across.find((store) => store.engine === "postgresql");
       if (plain !== undefined) {
         yield {
           path: ["links", index, "kind"],
-          message: `${plain.name} would be replicated unencrypted over the Internet`,
+          message: `${plain.name} needs a private link between its sites, but this one crosses the Internet`,
           hint: "Connect these sites with kind: vpn.",
           related: [{ path: ["stores", stores.indexOf(plain), "name"], message: "the store" }],
         };

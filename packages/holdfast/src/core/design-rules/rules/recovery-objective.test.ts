@@ -12,8 +12,8 @@ describe("recovery-objective (R18, R83, R97)", () => {
       what: "refuses a lease that alone is longer than the promise",
       example: "ratings",
       edits: [["whenAlone: continue", "whenAlone: continue\n    lease: { renew: 2s, ttl: 8s }"]],
-      // The site's loss waits for the lease, the server's for twice that.
-      findings: ["error objectives.rto", "error objectives.rto"],
+      // The site's loss waits for the lease, the server's for twice that, and a cut link for the grace period.
+      findings: ["error objectives.rto", "error objectives.rto", "error objectives.rto"],
     },
     {
       what: "refuses answers that resolvers keep for longer than the promise",

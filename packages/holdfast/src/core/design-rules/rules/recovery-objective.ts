@@ -7,7 +7,7 @@ export const recoveryObjective: DesignRule = {
   severity: "error",
   requirements: ["R18", "R83", "R97"],
   asks: "After any single failure, the application is available again within `objectives.rto`, and loses no more data than `objectives.rpo` allows.",
-  why: "Recovery time depends on settings that are made in advance: leases, probes, the time that resolvers cache an answer, and which replicas a commit waits for.",
+  why: "Recovery time depends on the configuration: leases, probes, the time that resolvers cache an answer, and which replicas a commit waits for.",
   example: { broken: "ttl: 30s", fixed: "ttl: 1s" },
   *check(_fleet, { faults }) {
     const { recovery } = faults();

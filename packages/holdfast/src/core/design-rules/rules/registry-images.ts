@@ -23,7 +23,7 @@ export const registryImages: DesignRule = {
         path: ["application", "components", index, "image"],
         severity: dockerHub ? "warning" : "advice",
         message: dockerHub
-          ? `${name} comes from Docker Hub, which may refuse the many pulls after the loss of a site`
+          ? `${name} comes from Docker Hub, which may rate-limit image pulls after a site fails`
           : `${name} comes from ${host}, not from the fleet's registry ${own}`,
         hint: `Copy the image to ${own}, and use it from there.`,
         related: [{ path: ["registry", "server"], message: "the registry of the fleet" }],

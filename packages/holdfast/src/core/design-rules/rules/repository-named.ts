@@ -4,7 +4,7 @@ export const repositoryNamed: DesignRule = {
   id: "repository-named",
   severity: "advice",
   requirements: ["R27", "R79", "R81", "R89"],
-  asks: "The file contains the Git repository where it and the application are stored.",
+  asks: "The file names the Git repository where it and the application are stored.",
   why: "A lost cluster is rebuilt from this repository. Sites don't copy settings from each other.",
   *check({ delivery }) {
     if (delivery.repository !== undefined) return;

@@ -2,7 +2,7 @@ import { isBehindIngress } from "../../spec/index.ts";
 import type { IngressController } from "../../spec/index.ts";
 import type { DesignRule } from "../rule.ts";
 
-/** Who retired a component, and when: https://kubernetes.io/blog/2025/11/11/ingress-nginx-retirement/ */
+/** Retired components, with maintainer and date: https://kubernetes.io/blog/2025/11/11/ingress-nginx-retirement/ */
 const RETIRED: Readonly<Partial<Record<IngressController, { readonly by: string; readonly since: string }>>> = {
   "ingress-nginx": { by: "the Kubernetes project", since: "March 2026" },
 };

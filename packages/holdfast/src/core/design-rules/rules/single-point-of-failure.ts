@@ -2,7 +2,7 @@ import type { Capability, FaultComponent } from "../../fault-analysis/index.ts";
 import type { DesignRule, Severity, Violation } from "../rule.ts";
 
 /**
- * Reports one finding per component. If a building, its Hub and parts of the Hub are all single, only the building is reported: replacing the
+ * Reports one finding per component. If a building, its Hub and parts of the Hub all lack a spare, only the building is reported: replacing the
  * others wouldn't help.
  */
 export const singlePointOfFailure: DesignRule = {

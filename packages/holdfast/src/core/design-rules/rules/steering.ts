@@ -22,7 +22,7 @@ export const steering: DesignRule = {
       yield {
         path,
         message: `users are never sent to ${left.join(" or ")}, because the traffic policy doesn't include ${left.length === 1 ? "it" : "them"}`,
-        hint: "Add every site to the policy. With priority, use the reserve as the last one.",
+        hint: "Add every site to the policy. With priority, list the fallback site last.",
       };
     }
     if (policy.kind !== "nested") yield* checkSimple(policy, path, fleet);

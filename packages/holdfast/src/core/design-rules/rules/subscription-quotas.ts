@@ -54,7 +54,7 @@ function checkQuota(subscription: Subscription, quota: QuotaName, demand: QuotaD
   };
 }
 
-/** Several sites of one subscription may each set its quota: uses the lowest. */
+/** Returns the lowest value if several sites of a subscription set the same quota. */
 function leastStated({ sites }: Subscription, quota: QuotaName): { limit: number; index: number } | undefined {
   let least: { limit: number; index: number } | undefined;
   for (const { site, index } of sites) {

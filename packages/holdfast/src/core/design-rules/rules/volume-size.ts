@@ -2,7 +2,7 @@ import { quantityBytes } from "../../spec/index.ts";
 import type { DesignRule } from "../rule.ts";
 
 const GIB = 2 ** 30;
-/** Share of the volume that keeps changes for a disconnected standby: 1 GiB, or 17 minutes at 1 MiB/s. */
+/** A quarter of the volume retains WAL for a disconnected standby: here 1 GiB, or 17 minutes at 1 MiB/s. */
 const SIZE_MIN = 4 * GIB;
 
 export const volumeSize: DesignRule = {

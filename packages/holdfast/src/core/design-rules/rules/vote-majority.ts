@@ -79,7 +79,7 @@ function* checkReplicaSet(fleet: Fleet, store: MongodbStore, path: Path): Iterab
       path,
       severity: "warning",
       message: `with ${arbiters} arbiters, majority writes can be acknowledged by too few members with data`,
-      hint: "Use at most one arbiter, and data members instead of the others.",
+      hint: "Keep at most one arbiter, and replace the others with data members.",
     };
   }
 }

@@ -46,7 +46,7 @@ function* checkGateway(name: string, network: Network, link: number | undefined,
     yield {
       path: at,
       severity: "advice",
-      message: `${name} has a VPN gateway but no VPN link, so it uses a gateway and a public address of the subscription's quota for nothing`,
+      message: `${name} has a VPN gateway but no VPN link, which wastes a gateway and a public address of the subscription's quota`,
       hint: "Remove vpnGateway, or add the link.",
     };
   }

@@ -6,7 +6,7 @@ import { exampleText } from "../../spec/testing/examples.ts";
 import { analyzeDesign } from "../analyze-design.ts";
 import type { DesignRule } from "../rule.ts";
 
-/** What a rule finds in the ratings example with a package that brings these objects to both sites. */
+/** Returns a rule's findings for the ratings example, with a package that adds these objects to both sites. */
 export function findingsInPackage(rule: DesignRule, objects: readonly Manifest[]): readonly string[] {
   const text = exampleText("ratings", [
     ["application:\n", "application:\n  packages: [{ name: search, kind: manifests, folder: search }]\n"],
@@ -17,7 +17,7 @@ export function findingsInPackage(rule: DesignRule, objects: readonly Manifest[]
     .map(({ severity, message }) => `${severity}: ${message}`);
 }
 
-/** The fleet as it is once the programs of its packages have run, and have given these objects for each site. */
+/** Returns the fleet as if its packages had rendered these objects for each site. */
 export function withObjects({ fleet, document }: ParsedFleet, objects: readonly Manifest[]): ParsedFleet {
   const packages = fleet.application.packages.map((source) => ({
     ...source,
@@ -26,7 +26,7 @@ export function withObjects({ fleet, document }: ParsedFleet, objects: readonly 
   return { fleet: { ...fleet, application: { ...fleet.application, packages } }, document };
 }
 
-/** A sound Deployment of the name `search` with its Service and budget; `pod` and `container` replace fields. */
+/** Returns a valid Deployment named `search`, with its Service and disruption budget. `pod` and `container` override fields. */
 export function soundPackage({
   pod = {},
   container = {},

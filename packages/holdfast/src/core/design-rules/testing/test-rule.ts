@@ -10,13 +10,13 @@ export interface RuleCase {
   readonly what: string;
   readonly example: ExampleName;
   readonly edits: readonly Edit[];
-  /** `severity path` of each finding; none: the rule has nothing to say. */
+  /** Expected findings, each as `severity path`. */
   readonly findings: readonly string[];
 }
 
 /**
- * The examples as they are keep the rule, or say in `inExamples` what remains to be said of a design that is sound: never an
- * error. Each case breaks the rule in one place, or comes near it.
+ * Tests a design rule. The unmodified examples must have only the findings in `inExamples`, and no errors. Each case is
+ * a single violation or a near miss.
  */
 export function testRule(
   rule: DesignRule,
@@ -36,7 +36,13 @@ export function testRule(
 /** No example suppresses anything, so any day will do. */
 const TODAY = "2027-01-01";
 
+/** Every rule is tested on the same examples, so each text is parsed once. */
+const documents = new Map<string, ReturnType<typeof parseFleetDocument>>();
+
 function findingsOf(rule: DesignRule, text: string): string[] {
-  const parsed = unwrap(parseFleetDocument(text, "holdfast.yaml"));
-  return analyzeDesign(parsed, { today: TODAY, rules: [rule] }).map((finding) => `${finding.severity} ${finding.path}`);
+  const parsed = documents.get(text) ?? parseFleetDocument(text, "holdfast.yaml");
+  documents.set(text, parsed);
+  return analyzeDesign(unwrap(parsed), { today: TODAY, rules: [rule] }).map(
+    (finding) => `${finding.severity} ${finding.path}`,
+  );
 }

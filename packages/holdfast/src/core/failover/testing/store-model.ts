@@ -76,7 +76,8 @@ export class StoreModel {
   readonly #marks: Mark[] = [];
   readonly #reports: { readonly by: SiteName; readonly term: number; readonly position: string }[] = [];
   readonly #acknowledged = new Set<number>();
-  readonly transcript: string[] = [];
+  /** Each event with its details. They are formatted only after a failure, because that takes longer than the event. */
+  readonly transcript: (readonly [event: string, details?: object])[] = [];
   #commits = 0;
 
   constructor(policy: LeasePolicy, rules = soundRules) {
@@ -167,9 +168,9 @@ export class StoreModel {
     const { lease } = this;
     const next = this.#rules.apply(lease, transition, this.#policy);
     if (!next) return undefined;
-    this.transcript.push(`${transition.kind}: ${JSON.stringify(next)}`);
+    this.transcript.push([transition.kind, next]);
     this.#decided.push(next);
-    if (next.term < lease.term) return "a term fell";
+    if (next.term < lease.term) return "the term decreased";
     if (next.phase === "electing" && next.term === lease.term && lease.phase === "serving")
       return "an election has no term of its own";
     if (this.#policy.requiresStandby && next.phase === "serving" && awaitedStandbys(next).length === 0)
@@ -193,7 +194,7 @@ export class StoreModel {
     const database = this.#database(site);
     if (this.#rules.refuses(order, database)) return undefined;
     const { role, term, revision, follows, syncStandbys: waitsFor } = order;
-    this.transcript.push(`${site} obeys ${JSON.stringify(order)}`);
+    this.transcript.push([`${site} obeys`, order]);
     const { followedTerm } = nextFencingState({ ...order, standbys: [] }, database);
     // A stale primary may restart in its old term. Its commits then wait for a standby that no longer follows it.
     if (role === "primary" && term === this.lease.term && !this.#hasAll(database))
@@ -205,7 +206,7 @@ export class StoreModel {
     const database = this.#database(site);
     if (database.role !== "primary") return undefined;
     this.#commits += 1;
-    this.transcript.push(`${site} writes ${this.#commits}`);
+    this.transcript.push([`${site} writes ${this.#commits}`]);
     return this.#change(site, { log: [...database.log, this.#commits] });
   }
 
@@ -215,7 +216,7 @@ export class StoreModel {
     if (role !== "standby" || follows === undefined) return undefined;
     const upstream = this.#database(follows).log;
     const continued = startsWith(upstream, log) ? upstream.slice(0, log.length + 1 + (b % 3)) : upstream;
-    this.transcript.push(`${site} receives from ${follows}: ${continued.join(" ")}`);
+    this.transcript.push([`${site} receives from ${follows}`, continued]);
     return this.#change(site, { log: continued });
   }
 
@@ -227,7 +228,7 @@ export class StoreModel {
     if (!followed) return undefined;
     for (const commit of log) {
       if (this.#acknowledged.has(commit) || !standbys.every((standby) => standby.log.includes(commit))) continue;
-      this.transcript.push(`${site} acknowledges ${commit}`);
+      this.transcript.push([`${site} acknowledges ${commit}`]);
       this.#acknowledged.add(commit);
       if (this.lease.primary !== site) return `${site} acknowledges a commit, and is not primary`;
     }
@@ -271,7 +272,7 @@ export class StoreModel {
     const { phase, primary, term, syncStandbys, election } = this.lease;
     const successors = phase === "serving" ? syncStandbys : (election?.candidates ?? []);
     const without = successors.find((site) => !this.#hasAll(this.#database(site)));
-    if (without) return `promise A: ${without} may take over and has not every acknowledged commit`;
+    if (without) return `promise A: ${without} may take over but lacks acknowledged commits`;
     const database = this.#database(primary);
     const forgets = syncStandbys.find((site) => !database.waitsFor.includes(site));
     const writes = phase === "serving" && database.role === "primary" && database.term === term;
@@ -283,7 +284,7 @@ const at = "2026-01-01T00:00:00.000Z";
 
 function one<T>(from: readonly T[], number: number): T {
   const picked = pick(from, number);
-  assert(picked !== undefined, "there is one to pick");
+  assert(picked !== undefined, "the list is not empty");
   return picked;
 }
 

@@ -1,6 +1,6 @@
 /**
  * A fleet file of any size: Azure Stack Hubs with a PostgreSQL store on three of them, each site linked to those three and,
- * up to `MESH_MAX` sites, to every other. JSON, which is YAML.
+ * up to `MESH_MAX` sites, to every other. The output is JSON, which is valid YAML.
  */
 export function generatedFleet({ sites, workers }: { readonly sites: number; readonly workers: number }): string {
   const names = Array.from({ length: sites }, (_, index) => `site-${index}`);

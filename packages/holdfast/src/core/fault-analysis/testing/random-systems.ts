@@ -3,13 +3,13 @@ import type { PartFigures } from "../failure-probability.ts";
 import type { Structure } from "../structure.ts";
 import { all, any, atLeast, part } from "../structure.ts";
 
-/** A small system: every state of it can be looked at. */
+/** A system that is small enough to enumerate all its states. */
 export interface SmallSystem {
   readonly parts: readonly PartFigures[];
   readonly structure: Structure;
 }
 
-/** Components 0 to 3 are single ones, 4 and 5 stand for two and three alike, 6 to 9 are those of a joint: 13 machines. */
+/** There are 13 machines: components 0 to 3 are single, 4 and 5 are pools of two and three, and 6 to 9 belong to a joint. */
 const SINGLES = 4;
 const POOLED = [
   { part: 4, size: 2 },
@@ -69,7 +69,7 @@ function compound(leaf: fc.Arbitrary<Structure>, depth: number): fc.Arbitrary<St
   );
 }
 
-/** Every state, with how likely it is: how many of each component work. */
+/** Yields every state (the number of working machines per component) with its probability. */
 export function* statesOf(parts: readonly PartFigures[]): Iterable<{ working: number[]; probability: number }> {
   const machines = parts.flatMap(({ count }, index) => Array<number>(count).fill(index));
   for (let state = 0; state < 2 ** machines.length; state++) {

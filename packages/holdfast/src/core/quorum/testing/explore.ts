@@ -112,36 +112,53 @@ export function explore(setup: Setup, worldsMax = 5_000_000): Exploration {
 function* successors(world: World, setup: Setup, rules: Rules): Iterable<World> {
   for (const [index, proposer] of world.proposers.entries()) {
     const { name, rounds } = setup.proposers[index] ?? { name: "", rounds: 0 };
-    if (proposer.begun < rounds) yield begin(world, index, name, proposer, setup.voters);
+    if (proposer.begun < rounds)
+      yield withStep(
+        world,
+        index,
+        memoized(proposer, "begin", () => begin(proposer, index, name, setup.voters)),
+      );
   }
   for (const [index, message] of world.messages.entries()) {
-    const rest = world.messages.filter((_, other) => other !== index);
-    if (message.answer) yield receive({ ...world, messages: rest }, message, message.answer, setup, rules);
-    else yield deliver({ ...world, messages: rest }, message, rules);
+    const rest = { ...world, messages: world.messages.toSpliced(index, 1) };
+    const proposer = world.proposers[message.proposer]!;
+    yield message.answer
+      ? withStep(
+          rest,
+          message.proposer,
+          memoized(proposer, message, () => receive(proposer, message, setup, rules)),
+        )
+      : deliver(rest, message, rules);
   }
   for (const name of world.losers) {
-    const renewed = { id: `${world.acceptors[name]?.id ?? ""}'`, state: emptyAcceptor };
+    const renewed = memoized(rules, name, () => ({ id: `${name}2`, state: emptyAcceptor }));
     yield { ...world, losers: [], acceptors: { ...world.acceptors, [name]: renewed } };
   }
 }
 
-/** Starts a new round. Missing responses to the previous one are ignored from now on. */
-function begin(world: World, index: number, name: string, proposer: Proposer, voters: readonly string[]): World {
-  const begun = proposer.begun + 1;
-  const operation = `${name}${begun}`;
-  const { owned } = proposer;
-  const round = owned
-    ? renewRound(owned, `${owned.register.value} ${operation}`, voters)
-    : prepareRound<History>({ n: proposer.highest + 1, by: name });
-  const next: Proposer = { ...proposer, round, phase: proposer.phase + 1, begun, owned: undefined };
-  return send(withProposer(world, index, next), index, next, voters);
+/** The next state of a proposer, and the messages that it sends. */
+interface Step {
+  readonly proposer: Proposer;
+  readonly sent: readonly Message[];
 }
 
-function send(world: World, index: number, { round, phase }: Proposer, voters: readonly string[]): World {
-  if (!round) return world;
+/** Starts a new round. Missing responses to the previous one are ignored from now on. */
+function begin(proposer: Proposer, index: number, name: string, voters: readonly string[]): Step {
+  const begun = proposer.begun + 1;
+  const { owned } = proposer;
+  const round = owned
+    ? renewRound(owned, `${owned.register.value} ${name}${begun}`, voters)
+    : prepareRound<History>({ n: proposer.highest + 1, by: name });
+  return send({ ...proposer, begun, owned: undefined }, index, round, voters);
+}
+
+function send(proposer: Proposer, index: number, round: Round<History>, voters: readonly string[]): Step {
   const request = voteRequestFor(round);
-  const sent = voters.map((to) => ({ to, request, proposer: index, round: phase }));
-  return { ...world, messages: [...world.messages, ...sent] };
+  const phase = proposer.phase + 1;
+  return {
+    proposer: { ...proposer, round, phase },
+    sent: voters.map((to) => ({ to, request, proposer: index, round: phase })),
+  };
 }
 
 /** Removes messages that can no longer have an effect. Otherwise equivalent states would be explored separately. */
@@ -159,31 +176,48 @@ function pruned(world: World, rules: Rules): World {
 function deliver(world: World, message: Message, rules: Rules): World {
   const acceptor = world.acceptors[message.to];
   if (!acceptor) return world;
-  const { granted, state } = rules.vote(acceptor.state, message.request);
-  const acceptors = { ...world.acceptors, [message.to]: { ...acceptor, state } };
-  const answered = { ...message, answer: { id: acceptor.id, granted, state } };
-  return withChosen({ ...world, acceptors, messages: [...world.messages, answered] });
+  const { next, answered } = memoized(acceptor, message, () => {
+    const { granted, state } = rules.vote(acceptor.state, message.request);
+    return {
+      next: state === acceptor.state ? acceptor : { ...acceptor, state },
+      answered: { ...message, answer: { id: acceptor.id, granted, state } },
+    };
+  });
+  const delivered = {
+    ...world,
+    acceptors: { ...world.acceptors, [message.to]: next },
+    messages: [...world.messages, answered],
+  };
+  return withChosen(delivered);
 }
 
-function receive(world: World, message: Message, answer: VoteResponse<History>, setup: Setup, rules: Rules): World {
-  const proposer = world.proposers[message.proposer];
-  const name = setup.proposers[message.proposer]?.name ?? "";
-  if (!proposer?.round || proposer.phase !== message.round) return world;
+function receive(proposer: Proposer, message: Message, setup: Setup, rules: Rules): Step {
+  const { answer } = message;
+  if (!answer || !proposer.round || proposer.phase !== message.round) return { proposer, sent: [] };
   const round = withResponse(proposer.round, message.to, answer);
   const highest = Math.max(proposer.highest, answer.state.promised.n);
   const progress = rules.progressOf(round, setup.voters);
   if (progress.kind === "prepared") {
+    const name = setup.proposers[message.proposer]?.name ?? "";
     const value = `${progress.base?.register.value ?? ""} ${name}${proposer.begun}`.trim();
     const accepting = rules.acceptRound(round, progress, value, setup.voters);
-    const next: Proposer = { ...proposer, round: accepting, phase: proposer.phase + 1, highest };
-    return send(withProposer(world, message.proposer, next), message.proposer, next, setup.voters);
+    return send({ ...proposer, highest }, message.proposer, accepting, setup.voters);
   }
   const decided = progress.kind === "decided" ? { owned: progress.prepared, round: undefined } : { round };
-  return withProposer(world, message.proposer, { ...proposer, ...decided, highest });
+  return { proposer: { ...proposer, ...decided, highest }, sent: [] };
 }
 
-function withProposer(world: World, index: number, proposer: Proposer): World {
-  return { ...world, proposers: world.proposers.map((each, other) => (other === index ? proposer : each)) };
+function withStep(world: World, index: number, { proposer, sent }: Step): World {
+  return { ...world, proposers: world.proposers.with(index, proposer), messages: [...world.messages, ...sent] };
+}
+
+const results = new WeakMap<object, Map<unknown, unknown>>();
+
+/** Computes the effect of an event on a proposer or voter only once, because many states share both. */
+function memoized<T>(part: object, event: unknown, compute: () => T): T {
+  const known = results.get(part) ?? new Map<unknown, unknown>();
+  if (!known.has(event)) results.set(part, known.set(event, compute()));
+  return known.get(event) as T;
 }
 
 /** Determines decided values from the state of the voters, not from the view of the proposers. */

@@ -21,7 +21,7 @@ export const writtenResources: readonly Resource[] = renderedKinds
   .filter(({ kind, apiVersion }) => kind !== "Namespace" && !apiVersion.startsWith(RBAC))
   .map(resourceOf);
 
-/** Kinds without secrets, for people to inspect. */
+/** Kinds that contain no secrets and are safe for users to view. */
 export const watchedResources: readonly Resource[] = [
   ...writtenResources,
   ...renderedKinds.filter(({ apiVersion }) => apiVersion.startsWith(RBAC)).map(resourceOf),

@@ -6,7 +6,7 @@ import { REGISTER_NAMESPACE } from "../../cluster-objects/index.ts";
 import { personas } from "./personas.ts";
 import type { PlannedValue, Provider } from "../secret-storage/index.ts";
 
-/** Overview of permissions, for the people responsible for them. */
+/** Renders the permissions overview for administrators. */
 export function accessPage(fleet: Fleet): string {
   const { groups } = fleet.access;
   return [
@@ -20,9 +20,9 @@ export function accessPage(fleet: Fleet): string {
     `| \`holdfast-controller\`, \`holdfast-voter\` | holdfast itself, at this site and at the others. No other role can change the registers (ConfigMaps \`holdfast-register-*\` in \`${REGISTER_NAMESPACE}\`), which determine the primary of each store. |`,
     "",
     "No role contains wildcards, and only the controller's can read Secrets, by name. The deployer can change the controller's roles and",
-    "pods, because it deploys them. Protect it by reviews in the repository and approvals in the pipeline.",
+    "pods, because it deploys them. Protect it with code reviews and pipeline approvals.",
     ...readersOfSecrets(groups),
-    "Create the roles once, as administrator of the cluster:\n",
+    "Create the roles once, as a cluster administrator:\n",
     "```sh",
     "kubectl apply --filename kubernetes/SITE/00-namespaces.yaml",
     "kubectl apply --server-side --filename access/SITE/",
@@ -58,7 +58,7 @@ const READS_SECRETS: ReadonlySet<string> = new Set(["edit", "admin", "cluster-ad
 function groupsTable(groups: readonly Group[]): readonly string[] {
   return [
     "## Directory groups\n",
-    "These groups are the same at every site. If a group includes another one, its members also get the roles of the first.\n",
+    "These groups are the same at every site. Members of a nested group inherit the roles of the parent group.\n",
     "| group | purpose | includes | on Hubs | in clusters |",
     "| --- | --- | --- | --- | --- |",
     ...groups.map((group) => {

@@ -82,7 +82,7 @@ const deployer: Persona = {
       ? [
           ...namedRule(CONFIG_MAPS, [...REVISION_NAMES, MIGRATION_RECORD], ["create", "patch", "delete"]),
           ...namedRule(LEASES, [ROLLOUT_LEASE], ["get", ...WRITE]),
-          // The lock is created without server-side apply, so that only one command succeeds. Such a request has no name that a rule could check.
+          // The lock is created without server-side apply, so that only one command succeeds. RBAC can't restrict such a request by name.
           ...(namespace === SYSTEM_NAMESPACE ? rulesFor([LEASES], ["create"]) : []),
         ]
       : []),
@@ -95,7 +95,7 @@ const deployer: Persona = {
   ],
 };
 
-/** In the namespace of the registers, limited to rendered objects by name, to exclude the registers. */
+/** Restricts writes in the registers' namespace to the rendered objects, which excludes the registers. */
 function writtenByName(facts: SiteFacts, namespace: string): readonly Rule[] {
   return writtenKinds(facts, namespace).flatMap((kind) =>
     namedRule(resourceOf(kind), namesOf(facts, kind.kind, namespace), [...READ, ...WRITE]),
@@ -116,8 +116,8 @@ function isAccess({ apiVersion }: { readonly apiVersion: string }): boolean {
 }
 
 /**
- * Granting permissions that one doesn't have requires `escalate` and `bind`, which the deployer has for exactly these roles. This can't be avoided,
- * because it also deploys the pods that use them. Reviews in the repository protect it.
+ * The deployer needs `escalate` and `bind` on these roles to grant permissions that it doesn't hold. This is unavoidable, because
+ * it also deploys the pods that use them. Code review is the safeguard.
  */
 function accessObjects(facts: SiteFacts, namespace: string): readonly Rule[] {
   const roles = namesOf(facts, "Role", namespace);
@@ -131,7 +131,7 @@ function accessObjects(facts: SiteFacts, namespace: string): readonly Rule[] {
   ];
 }
 
-/** Creates the Secret that the API server fills, and copies its content to the other sites. */
+/** Lets the deployer create the voter's token Secret and read it for the other sites. */
 function tokenOfVoter(facts: SiteFacts, namespace: string): readonly Rule[] {
   const tokens = namesOf(facts, "Secret", namespace).filter((name) => name === VOTER_TOKEN);
   return namedRule(SECRETS, tokens, ["get", "create", "patch"]);

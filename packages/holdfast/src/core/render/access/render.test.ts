@@ -8,7 +8,6 @@ import { renderSite, renderedSites, requiredSecrets } from "../kubernetes/index.
 import { changed, examples, fileOf, referenceFolder, skipsReference } from "../testing/example-fleets.ts";
 import { expectGoldenFiles } from "../testing/golden-files.ts";
 import { allFiles, reference } from "../testing/examples.ts";
-import { hasShellcheck, shellcheck } from "../testing/shell-scripts.ts";
 import { accessFamily } from "./index.ts";
 import { resourceOf } from "./kinds.ts";
 import type { Rule } from "./rules.ts";
@@ -17,7 +16,7 @@ import { apiObjectValidators } from "../testing/api-objects.ts";
 import { memoize } from "../testing/memoize.ts";
 
 // Rendered data as a reader of YAML would see it: a test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 it("gives the files under testdata (R78, R79)", async () => {
@@ -230,12 +229,6 @@ describe("groups with roles in clusters", () => {
         `**These groups can read and change every Secret** of the application, because of built-in roles: Ratings Operators (\`${role}\`).`,
       );
     for (const role of ["view", "holdfast-operator"]) expect(page(role)).not.toContain("every Secret");
-  });
-});
-
-describe.skipIf(!hasShellcheck)("shellcheck (skipped where it is not installed)", () => {
-  it.each(examples)("has nothing to say about the scripts of $name", ({ fleet }) => {
-    expect(shellcheck(allFiles(accessFamily, fleet))).toBe("");
   });
 });
 

@@ -20,7 +20,7 @@ export function rulesFor(resources: readonly Resource[], verbs: readonly string[
   return [...byGroup].map(([group, names]) => ({ apiGroups: [group], resources: [...names].sort(), verbs }));
 }
 
-/** Returns no rule without names, because such a rule would apply to all objects. */
+/** Returns no rule if the list of names is empty, because the rule would match all objects. */
 export function namedRule(
   { apiGroup, resource }: Resource,
   names: readonly string[],

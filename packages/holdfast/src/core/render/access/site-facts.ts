@@ -6,7 +6,7 @@ export interface RenderedObject {
   readonly apiVersion: string;
   readonly kind: string;
   readonly name: string;
-  /** Undefined for the whole cluster. */
+  /** Undefined for cluster-scoped objects. */
   readonly namespace?: string;
 }
 

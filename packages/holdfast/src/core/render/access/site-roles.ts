@@ -37,7 +37,7 @@ export function personaManifests(facts: SiteFacts, persona: Persona): readonly M
   ];
 }
 
-/** Signs in with short-lived tokens that are requested when needed, so no token is stored. */
+/** The deployer's service account. It uses short-lived tokens that are requested on demand. */
 function deployerAccount(facts: SiteFacts): Manifest {
   const metadata = metadataOf(facts, DEPLOYER_ACCOUNT, SYSTEM_NAMESPACE);
   return { apiVersion: "v1", kind: "ServiceAccount", metadata, automountServiceAccountToken: false };
@@ -104,7 +104,7 @@ function binding(
 }
 
 function metadataOf({ context }: SiteFacts, name: string, namespace?: string): Manifest["metadata"] {
-  // Has its own field manager, because `apply` would delete objects that it doesn't render.
+  // Use a separate field manager, because `apply` deletes objects that it doesn't render.
   const labels = {
     "app.kubernetes.io/managed-by": "holdfast-access",
     [FLEET_LABEL]: context.fleet.name,

@@ -35,9 +35,7 @@ function* renderAksEngine(fleet: Fleet, sites: ReadonlySet<SiteName>): Generator
   }
 }
 
-/**
- * Never writes a model that AKS Engine would reject, which users would notice only after long preparations. Writes a page with the reasons instead.
- */
+/** If AKS Engine would reject the model, writes a page with the reasons instead, so users find out before they prepare the Hub. */
 function filesOf(fleet: Fleet, site: HubSite): readonly RenderedFile[] {
   const model = buildApiModel(fleet, site);
   const reasons = refusals(site, model);
@@ -70,9 +68,7 @@ function filesOf(fleet: Fleet, site: HubSite): readonly RenderedFile[] {
 function refusals(site: HubSite, model: ApiModel): readonly string[] {
   const release = engineReleaseOf(site.platform.engine.version);
   if (release === undefined) {
-    return [
-      `holdfast doesn't know release ${site.platform.engine.version}, its base image and its Kubernetes versions`,
-    ];
+    return [`holdfast doesn't know release ${site.platform.engine.version}, its base image or its Kubernetes versions`];
   }
   return checkApiModel(model, release);
 }

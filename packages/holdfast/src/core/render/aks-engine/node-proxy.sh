@@ -4,7 +4,7 @@ set -eu
 FOLDER=''
 BEGIN=''
 END=''
-put() { # put FILE TARGET: tells whether that changed anything
+put() { # put FILE TARGET: succeeds if the target changed
   if cmp -s "$FOLDER/$1" "/host$2"; then return 1; fi
   mkdir -p "/host${2%/*}"
   cp "$FOLDER/$1" "/host$2.holdfast"
@@ -19,6 +19,6 @@ cat "$FOLDER/environment" >> /host/etc/environment.holdfast
 mv /host/etc/environment.holdfast /host/etc/environment
 if [ -n "$changed" ]; then
   chroot /host systemctl daemon-reload
-  # shellcheck disable=SC2086 # one word a unit
+  # shellcheck disable=SC2086 # split into unit names
   chroot /host systemctl restart $changed
 fi

@@ -53,7 +53,7 @@ export function environmentFile(environment: ProxyEnvironment): string {
   return environment.map(([name, value]) => `${name}="${value}"\n`).join("");
 }
 
-/** An image with a shell and chroot. Nodes pull it before they know the proxy, so it must be in the fleet's registry. */
+/** An image with a shell and chroot. Nodes pull it before the proxy is configured, so it must be in the fleet's registry. */
 const SHELL_IMAGE = "busybox:1.37.0";
 
 /** Image to copy to the fleet's registry for sites with a proxy, and its name there. */

@@ -87,7 +87,7 @@ export function describeCluster(fleet: Fleet, site: HubSite, hasProxy: boolean):
       `An upgrade takes ${min} to ${max} minutes per node, one at a time: ${nodes * min} to ${nodes * max} minutes for ${nodes} nodes. The number of`,
       "control-plane nodes can't be changed, and changing a worker's VM size means rebuilding the cluster.",
       "Exit codes of the scripts: 0 done, 1 a tool failed, 2 refused without any change, 130 or 143 interrupted.",
-      "After an interruption, run the same script again: it continues, or explains what to do. Until an operation is complete, the others refuse to run; see `unlock.sh` if that isn't possible.",
+      "After an interruption, run the same script again: it continues, or explains what to do. Other operations are blocked until this one completes. If it can't complete, see `unlock.sh`.",
     ].join("\n"),
     ...(fleet.access.stateRecipients.length > 0
       ? []

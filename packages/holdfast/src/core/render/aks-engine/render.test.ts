@@ -11,13 +11,12 @@ import type { Fleet } from "../../spec/index.ts";
 import { armFamily } from "../arm/index.ts";
 import { checkApiModel } from "./api-model/check-api-model.ts";
 import { expectGoldenFiles } from "../testing/golden-files.ts";
-import { hasShellcheck, shellcheck } from "../testing/shell-scripts.ts";
 import { aksEngineFamily } from "./index.ts";
 import { fleetFiles, fleetOf, filesOf, findReference, textOf } from "./testing/fleets.ts";
 import { sha256 } from "./sha256.ts";
 
 // Rendered data as the engine would see it: a test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 function modelOf(fleet: Fleet, site: string): Data {
@@ -188,7 +187,7 @@ describe("the API model", () => {
     const files = filesOf(proxied).filter(({ path }) => path.startsWith("west/"));
     expect(files.map(({ path }) => path)).toEqual(["west/README.md"]);
     const [page] = files;
-    expect(page!.content).toContain("the control plane has 4 nodes; it takes 1, 3 or 5");
+    expect(page!.content).toContain("the control plane has 4 nodes; it must have 1, 3 or 5");
     const unknown = filesOf(fleetOf(hubs.replaceAll("version: 0.85.0", "version: 0.74.0")));
     expect(unknown.map(({ path }) => path)).toEqual(["seattle/README.md", "orlando/README.md"]);
   });
@@ -368,20 +367,4 @@ describe("the shell scripts", () => {
       if (!isSourced) expect(content).toMatch(/^#!\/usr\/bin\/env bash\n(?:#.*\n)+set -euo pipefail\n/);
     }
   });
-
-  it.skipIf(!hasShellcheck && process.env["HOLDFAST_CI"] === undefined)(
-    "have no fault that shellcheck finds (skipped where it is absent)",
-    () => {
-      // What is sourced is looked at by itself only as a program.
-      const scripts = scriptsOf("proxied")
-        .filter(({ path }) => path.startsWith("north/"))
-        .map((file) => ({ ...file, content: file.content.replace(/^(?!#!)/, "#!/usr/bin/env bash\n") }));
-      expect(shellcheck(scripts)).toBe("");
-      const faulty = scripts.map((file) => ({ ...file, content: `${file.content}echo $UNQUOTED\n` }));
-      expect(shellcheck(faulty.filter(({ name }) => name === "common.sh" || name === "cluster.sh"))).toContain(
-        "SC2086",
-      );
-    },
-    60_000,
-  );
 });

@@ -10,7 +10,7 @@ export interface Assignment {
   readonly role: string;
 }
 
-/** Groups with a role on this site's Hub, with each role once. */
+/** Returns the unique group and role pairs for this site's Hub. */
 export function assignmentsAt({ fleet, name }: HubPlace): readonly Assignment[] {
   return fleet.access.groups.flatMap((group) => {
     const here = group.roles.filter(({ plane, sites }) => plane === "azure" && sites.includes(name));
@@ -19,7 +19,7 @@ export function assignmentsAt({ fleet, name }: HubPlace): readonly Assignment[] 
 }
 
 /**
- * Role assignments for groups, never for individual users, in the cluster's resource group. Members of an overall group get the role through the
+ * Role assignments for groups, never for individual users, in the cluster's resource group. Members of a nested group get the role through the
  * directory, so Resource Manager needs no assignment for them.
  */
 export function accessTemplate(place: HubPlace): Template | undefined {

@@ -71,7 +71,7 @@ function notes({ traffic, registry, delivery, monitoring }: Fleet): Readonly<Rec
     ],
     "dns-delegation": [
       traffic.provider === "azure-traffic-manager"
-        ? `Users open ${traffic.host}. Delegate ${traffic.zone} in the zone above to the name servers in the output \`nameServers\`.`
+        ? `Users open ${traffic.host}. Delegate ${traffic.zone} in the parent zone to the name servers in the output \`nameServers\`.`
         : `Delegates ${traffic.zone} to the sites.`,
     ],
   };

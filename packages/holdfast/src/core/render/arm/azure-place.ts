@@ -15,7 +15,7 @@ export interface AzurePlace {
   readonly sku: VpnGatewaySku | undefined;
   /** Other sites connected by the VPN, in the order of the links. */
   readonly peers: readonly Peer[];
-  /** Addresses where other sites expect its cluster, so the nodes must be in the virtual network with these. */
+  /** Addresses that other sites use for its cluster. The nodes must be in the virtual network that contains them. */
   readonly nodeAddresses: readonly string[];
   readonly planned: AzureNetwork;
 }
@@ -23,14 +23,14 @@ export interface AzurePlace {
 interface AzureNetwork {
   readonly resourceGroup: string;
   readonly virtualNetwork: string;
-  /** An existing network, which only gets a subnet for the gateway. */
+  /** Whether the network already exists. If so, only the gateway subnet is added. */
   readonly exists: boolean;
   readonly addressSpaces: readonly string[];
   readonly nodes: Network["nodeSubnet"];
   readonly gatewayRange: string;
 }
 
-/** In the order of the file. Excludes networks without space for a gateway's subnet. */
+/** Returns the Azure sites in file order, except those without address space for a gateway subnet. */
 export function azurePlaces(fleet: Fleet): readonly AzurePlace[] {
   const links = peersOf(fleet);
   return membersOf(fleet).flatMap((member): AzurePlace[] => {

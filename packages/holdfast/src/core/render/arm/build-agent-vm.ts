@@ -16,7 +16,7 @@ import azurePipelines from "./scripts/register-azure-pipelines.sh" with { type: 
 import githubActions from "./scripts/register-github-actions.sh" with { type: "text" };
 import jenkins from "./scripts/register-jenkins.sh" with { type: "text" };
 
-/** Secret with permission to add an agent. It is only needed once: revoke it afterwards. */
+/** Secret used to register an agent. Revoke it after registration. */
 export const AGENT_SECRET = "pipeline-agent";
 
 /**

@@ -20,13 +20,13 @@ export function nameServers(fleet: Fleet): readonly NameServer[] {
   );
 }
 
-/** Returns the zone above, which contains the delegation; undefined for a name with one label. */
+/** Returns the parent zone, which contains the delegation; undefined for a name with one label. */
 export function parentZone(zone: string): string | undefined {
   const dot = zone.indexOf(".");
   return dot < 0 ? undefined : zone.slice(dot + 1);
 }
 
-/** Records for the operator of the zone above, in the format of zone files (RFC 1035 5). */
+/** Delegation records for the parent zone, in zone file format (RFC 1035 5). */
 export function delegationZone(fleet: Fleet): string | undefined {
   if (fleet.traffic.provider !== "holdfast-dns") return undefined;
   const { zone } = fleet.traffic;

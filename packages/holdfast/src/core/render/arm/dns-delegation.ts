@@ -32,7 +32,7 @@ function aliasTemplate({ traffic }: Fleet): Template | undefined {
   const aliasOf = (host: string) => {
     const top = host === zone;
     return {
-      // The top of a zone can't have a CNAME record (RFC 1034 3.6.2), so Azure DNS returns the addresses themselves.
+      // The zone apex can't have a CNAME record (RFC 1034 3.6.2), so Azure DNS returns addresses instead.
       ...azureType(`${ZONE}/${top ? "A" : "CNAME"}`),
       name: `[concat(${parameter("zoneName")}, '/${top ? "@" : host.slice(0, -zone.length - 1)}')]`,
       dependsOn: [`[${zoneId}]`],
@@ -65,7 +65,7 @@ function delegationTemplate(zone: string, parent: string, servers: ReturnType<ty
     parameters: {
       parentZoneName: {
         type: "string",
-        about: "The zone above the application's, in this resource group.",
+        about: "The parent of the application's zone, in this resource group.",
         value: parent,
       },
     },

@@ -35,7 +35,7 @@ function siteFiles(place: HubPlace): readonly RenderedFile[] {
   const files = [
     { path: "README.md", content: sitePage(place) },
     ...siteTemplates(place).flatMap(({ name, template }) => templateFiles(name, template)),
-    // The templates contain these scripts. The files are for reading them, or running them again.
+    // The templates embed these scripts. The separate files let users review or rerun them.
     ...(place.cluster === undefined ? [] : script("helper-vm", helperScript(place))),
     ...script("build-agent-vm", agentScript(place)),
   ];

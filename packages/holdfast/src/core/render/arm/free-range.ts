@@ -1,8 +1,8 @@
 import { parseIpv4Range, rangesOverlap } from "../../spec/index.ts";
 
 /**
- * Returns the highest range of this size in one of the spaces that overlaps none of `taken`, because people usually assign ranges from below. Skips
- * over taken ranges, so the effort depends on their number, not on their size.
+ * Returns the highest free range of this size, because ranges are usually allocated from the bottom. Run time depends on the
+ * number of taken ranges, not on their size.
  */
 export function freeRange(spaces: readonly string[], taken: readonly string[], prefix: number): string | undefined {
   const size = 2 ** (32 - prefix);

@@ -34,7 +34,7 @@ export interface Peer {
   readonly member: Member;
 }
 
-/** In the order of the file. */
+/** Returns the members that run on a Hub, in file order. */
 export function hubPlaces(fleet: Fleet): readonly HubPlace[] {
   const peers = peersOf(fleet);
   return membersOf(fleet).flatMap((member) => {
@@ -62,7 +62,7 @@ export function peersOf(fleet: Fleet): ReadonlyMap<SiteName, readonly Peer[]> {
 export interface PlannedNetwork {
   readonly resourceGroup: string;
   readonly virtualNetwork: string;
-  /** An existing network, to which we only add subnets. */
+  /** Whether the network already exists. If so, only subnets are added. */
   readonly exists: boolean;
   readonly addressSpaces: readonly string[];
   readonly nodes: { readonly name: string; readonly range: string };
@@ -110,7 +110,7 @@ export function hubResource(
   };
 }
 
-/** The others are parts of other resources, or rules for them. */
+/** Whether the resource type has a location. Subnets and authorization resources don't. */
 function hasPlace(type: HubResourceType): boolean {
   return !type.startsWith("Microsoft.Authorization/") && type !== "Microsoft.Network/virtualNetworks/subnets";
 }

@@ -12,7 +12,7 @@ export function installTools(place: HubPlace): string {
   return shellScript(tools, {}, { proxy: proxySettings(place) });
 }
 
-/** For logins, services and the rest of the script. They must not contain a proxy password. */
+/** Proxy settings for login shells, services and the rest of the script. They must not contain a password. */
 function proxySettings({ network, platform, peers }: HubPlace): string {
   const { proxy } = network.egress;
   if (proxy === undefined) return "";

@@ -31,7 +31,11 @@ export function logAnalyticsTemplate(fleet: Fleet): Template | undefined {
         about: "4 to 63 letters, digits and hyphens.",
         value: monitoring.workspace ?? `${name}-logs`,
       },
-      componentName: { type: "string", about: "Name of the Application Insights.", value: applicationInsights(fleet) },
+      componentName: {
+        type: "string",
+        about: "Name of the Application Insights resource.",
+        value: applicationInsights(fleet),
+      },
       ...(told ? { alertMail: mailParameter(monitoring.alertMail) } : {}),
     },
     resources: [
@@ -145,7 +149,7 @@ const searches: Readonly<Record<string, { readonly title: string; readonly query
     query: `AppMetrics | where Name == "k8s.node.cpu.usage" | summarize cores = avg(Sum) by node = tostring(Properties["k8s.node.name"]), bin(TimeGenerated, 5m) | render timechart`,
   },
   warnings: {
-    title: "Warnings of Kubernetes and of containers, newest first",
+    title: "Kubernetes and container warnings, newest first",
     query: `AppTraces | where SeverityLevel >= 2 or Message contains '"type":"Warning"' | project TimeGenerated, ${SITE}, namespace = tostring(Properties["k8s.namespace.name"]), Message | order by TimeGenerated desc`,
   },
 };

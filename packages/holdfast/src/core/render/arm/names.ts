@@ -5,7 +5,7 @@ export function resourceName(site: string, what: string, lengthMax = 80): string
   return `${site.slice(0, lengthMax - what.length - 1).replace(/-+$/, "")}-${what}`;
 }
 
-/** Name of a connection between two sites, from the view of one of them. */
+/** Name of a site's connection to a peer. */
 export function pairName(site: string, peer: string): string {
   const half = (name: string) => name.slice(0, 38).replace(/-+$/, "");
   return `${half(site)}-to-${half(peer)}`;
@@ -16,7 +16,7 @@ export function parameterFor(what: string, site: SiteName): string {
   return `${what}_${site.replaceAll("-", "_")}`;
 }
 
-/** The same for names of groups and roles. `taken`: names that are already used. */
+/** Derives a parameter name from a group or role name, avoiding the names in `taken`. */
 export function parameterForText(what: string, text: string, taken: ReadonlySet<string>): string {
   const base = `${what}_${text.replaceAll(/[^A-Za-z0-9]+/g, "_")}`;
   // Resource Manager ignores the case of parameter names.

@@ -145,7 +145,7 @@ function securityGroupIds(place: HubPlace, { helpers }: PlannedNetwork): readonl
   return [names.nodeRules, ...(helpers === undefined ? [] : [names.helperRules])].map((name) => `[${idOf(NSG, name)}]`);
 }
 
-/** Route-based, active-passive, IPv4: a Hub supports no other (azure-stack-vpn-gateway-settings.md). */
+/** A Hub supports only route-based, active-passive IPv4 gateways (azure-stack-vpn-gateway-settings.md). */
 function gatewayResources(place: HubPlace, planned: PlannedNetwork): readonly Resource[] {
   const names = networkNames(place);
   const condition = `[${parameter("createVpnGateway")}]`;

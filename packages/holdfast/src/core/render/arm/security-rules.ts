@@ -19,7 +19,7 @@ export interface SecurityRule {
   /** Address ranges, or one tag such as `AzureLoadBalancer`; default all. */
   readonly from?: readonly string[];
   readonly to?: readonly string[];
-  /** Default all. */
+  /** Defaults to all ports. */
   readonly ports?: readonly number[];
 }
 
@@ -214,7 +214,7 @@ function unique(ports: readonly number[]): readonly number[] {
   return [...new Set(ports)].toSorted((a, b) => a - b);
 }
 
-/** SSH from operators. The agent also has its own group. */
+/** Allows SSH from operators. The agent also has its own security group. */
 export function helperRules(): readonly SecurityRule[] {
   return [
     inbound("allow-operators", "SSH for operators.", {

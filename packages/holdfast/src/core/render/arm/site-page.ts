@@ -72,7 +72,7 @@ function signIn({ platform, name }: HubPlace): string {
   return [
     "# Use a separate configuration, to stay signed in to the cloud with the fleet's secrets.",
     `export AZURE_CONFIG_DIR="$HOME/.azure-${name}"`,
-    "# az has its own list of certificate authorities. Use that of the system, which may include the Hub's.",
+    "# az has its own list of certificate authorities. Use the system trust store, which may include the Hub's.",
     "export REQUESTS_CA_BUNDLE=/etc/ssl/certs/ca-certificates.crt",
     `az cloud show --name ${name} --output none 2> /dev/null || az cloud register --name ${name} --profile ${platform.apiProfile} \\\n  --endpoint-resource-manager ${management} --endpoint-sql-management https://notsupported \\\n  --suffix-storage-endpoint ${storageSuffix} --suffix-keyvault-dns .${vaultDnsSuffix}`,
     `az cloud set --name ${name}`,
@@ -122,7 +122,7 @@ function secretsSection(place: HubPlace): readonly string[] {
       const here = member.platform.kind !== "azure-stack-hub" || place.name < member.name;
       return [
         here
-          ? `# Once: generate the key of the tunnel to ${member.name}. Copy the file to the other end, which needs the same key.`
+          ? `# Run once: generate the pre-shared key for the tunnel to ${member.name}. Copy the file to the other end, which needs the same key.`
           : `# The key of the tunnel to ${member.name}, which generates it: copy the file from there.`,
         ...(here ? [`openssl rand -base64 36 | tr -d '\\n' > "$WORK/${secret}"`] : []),
         put(secret, secret),
@@ -144,7 +144,7 @@ function planned(place: HubPlace): boolean {
 
 function accessText(place: HubPlace): string {
   const lines = assignmentsAt(place).map(({ group, role }) => {
-    const through = group.includes.length === 0 ? "" : `, and with it the members of ${group.includes.join(", ")}`;
+    const through = group.includes.length === 0 ? "" : `, including the members of ${group.includes.join(", ")}`;
     return `- ${markdownText(`${group.name}${through}: ${role}`)}`;
   });
   const assignments = assignmentsAt(place);
@@ -187,7 +187,7 @@ function gatewayText({ name }: HubPlace, { resourceGroup }: PlannedNetwork): str
 }
 
 function agentText(): string {
-  return "The agent needs only outgoing HTTPS connections, and is reachable only for operators. The folder of `TOOLS_URL` must also contain the agent (vsts-agent-linux-x64-*.tar.gz) for Azure Pipelines, or the runner (actions-runner-linux-x64-*.tar.gz) for GitHub Actions.";
+  return "The agent needs only outgoing HTTPS connections, and can be reached only by operators. The folder of `TOOLS_URL` must also contain the agent (vsts-agent-linux-x64-*.tar.gz) for Azure Pipelines, or the runner (actions-runner-linux-x64-*.tar.gz) for GitHub Actions.";
 }
 
 function connectionsText(place: HubPlace): string {

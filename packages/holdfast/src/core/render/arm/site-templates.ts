@@ -20,7 +20,7 @@ export interface NamedTemplate {
   readonly resourceGroup: string;
 }
 
-/** In the order of deployment, without templates that the fleet file doesn't need. */
+/** Returns the templates that the site needs, in deployment order. */
 export function siteTemplates(place: HubPlace): readonly NamedTemplate[] {
   const { platform, name, fleet } = place;
   const planned = plannedNetwork(place);

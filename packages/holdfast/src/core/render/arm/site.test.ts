@@ -28,7 +28,7 @@ describe("roles", () => {
         },
       ]);
       expect(contentOf(fleet, `${site}/README.md`)).toContain(
-        "with it the members of K8s Cluster Contributor: Contributor",
+        "including the members of K8s Cluster Contributor: Contributor",
       );
     }
   });

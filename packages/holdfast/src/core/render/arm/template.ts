@@ -19,7 +19,7 @@ export interface Parameter {
   readonly secret?: { readonly vaultId: string; readonly name: string };
   /** Default value. */
   readonly byDefault?: unknown;
-  /** Only known at deployment: the shell expression for its value. */
+  /** Shell expression for a value that is only known at deployment time. */
   readonly fromShell?: string;
 }
 
@@ -115,7 +115,7 @@ function inExpression(part: string | Expression): string {
   return typeof part === "string" ? quote(part) : part.expression;
 }
 
-/** A string in an expression. */
+/** Quotes a string for use in an expression. */
 export function quote(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }

@@ -102,7 +102,7 @@ function target({ to }: TrafficEndpoint) {
     : { targetResourceId: `[${profileId(to.profile)}]`, minChildEndpoints: to.minChildEndpoints };
 }
 
-/** Azure region of a child: that of its first site. Undefined if the file has none, which `check` reports. */
+/** Returns the Azure region of a nested profile's first site. Undefined if it isn't set, which `check` reports. */
 function locationOf({ to }: TrafficEndpoint, all: readonly TrafficProfile[], sites: Sites): string | undefined {
   if ("site" in to) return sites.get(to.site)?.location.azureRegion;
   const [first] = all.find(({ name }) => name === to.profile)?.endpoints ?? [];
@@ -115,8 +115,8 @@ function subnetOf(range: string) {
 }
 
 /**
- * The ingress selects the application by host name, so the probe must send the users' host name; otherwise Traffic Manager sends that of the
- * endpoint, and the ingress returns "not found". Traffic Manager counts tolerated failures, the fleet file the first that isn't.
+ * The ingress routes by host name, so the probe must send the application's host name. By default, Traffic Manager sends the
+ * endpoint's name and gets a 404. It counts tolerated failures, which is one less than `probe.fall`.
  */
 function monitorConfig({ tls, probe, host }: Fleet["traffic"], sites: readonly Site[]) {
   const port = sites.find(({ addresses }) => addresses.ingress !== undefined)?.addresses.ingress?.port;

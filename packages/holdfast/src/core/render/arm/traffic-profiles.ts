@@ -15,7 +15,7 @@ export interface TrafficEndpoint {
   readonly name: string;
   readonly weight?: number;
   readonly regions?: readonly string[];
-  /** Undefined with the method Subnet: for all users whom no other endpoint matches. */
+  /** Undefined for the fallback endpoint of the Subnet method. */
   readonly subnets?: readonly string[];
 }
 

@@ -153,6 +153,6 @@ function machineParameters(place: HubPlace): Record<string, Parameter> {
     sshPublicKey: known("OpenSSH public key of the administrator.", cluster?.ssh.publicKey, "$SSH_PUBLIC_KEY"),
     imagePublisher: image("Publisher of the Ubuntu image in the Hub's marketplace.", "Canonical"),
     imageOffer: image("Offer of the image.", "0001-com-ubuntu-server-jammy"),
-    imageSku: image("SKU of the image, with generation 1.", "22_04-lts"),
+    imageSku: image("SKU of a generation 1 image.", "22_04-lts"),
   };
 }

@@ -21,7 +21,7 @@ export function issuerOf({ fleet }: SiteContext, store: Store): Manifest {
   };
 }
 
-/** Every server can read this key, so it may only be used between them. */
+/** Every server can read this certificate's key, so use it only between servers. */
 interface ServerCertificate {
   readonly secret: string;
   readonly commonName: string;

@@ -91,7 +91,7 @@ function cluster(context: SiteContext, store: PostgresqlStore, backup: BackupSto
               synchronous: {
                 method: "any",
                 number: 1,
-                // Excludes targets at this site, because they would be lost with the data.
+                // Exclude standbys at this site, because they would be lost with the primary.
                 maxStandbyNamesFromCluster: 0,
                 standbyNamesPost: others,
                 // The operator supports no other option for standbys that it doesn't run itself.

@@ -56,7 +56,7 @@ function restoreFiles(context: SiteContext, store: Store): readonly NamedManifes
   const [from] = backupStores(fleet, store, takenAt);
   if (from === undefined) return [];
   const restore: NamedManifests = [
-    // Has an extension that `kubectl apply --filename <folder>` ignores, because applying it would replace existing data.
+    // Use an extension that `kubectl apply --filename <folder>` ignores, because applying it would replace existing data.
     "restore.yaml.example",
     [
       store.engine === "postgresql"

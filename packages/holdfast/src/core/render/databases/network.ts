@@ -35,7 +35,7 @@ export function operatedPolicies(context: SiteContext, store: Store, pods: Opera
   const peers = peersWith(context, store);
   const ranges = peers.flatMap(({ network }) => network.addressSpaces);
   const known = peers.every(({ network }) => network.addressSpaces.length > 0);
-  // Includes their own address, because members of a site use it to reach each other.
+  // Include this site's address, because its members use it to reach each other.
   const hosts =
     peers.length === 0 ? [] : [context, ...peers].flatMap(({ addresses }) => addresses.peering.dataHost ?? []);
   const ports = [...new Set([context, ...peers].flatMap(({ name }) => peeringPorts(store, name)))].map(tcp);

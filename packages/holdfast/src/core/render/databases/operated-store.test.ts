@@ -7,7 +7,7 @@ import { allFiles, fleetNamed, fleets, reference } from "../testing/examples.ts"
 import { databasesFamily, operatedStoresAt } from "./index.ts";
 
 // What a reader of YAML sees; a test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 const BUILT_IN = /^(?:v1|batch\/v1|(?:networking|rbac\.authorization)\.k8s\.io\/v1)$/;

@@ -41,7 +41,7 @@ function wholePriorities({ members }: MongodbStore): ReadonlyMap<number, number>
   );
 }
 
-/** Site whose operator manages the set's configuration: that of the member with the highest priority. */
+/** Returns the site of the highest-priority member. Its operator manages the replica set configuration. */
 export function mainSite({ members }: MongodbStore): SiteName | undefined {
   return members.filter(({ role }) => role === "data").sort((a, b) => b.priority - a.priority)[0]?.site;
 }

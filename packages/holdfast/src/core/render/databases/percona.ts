@@ -202,7 +202,7 @@ function backup(context: SiteContext, store: MongodbStore, stores: readonly Back
       compressionType: "gzip",
       retention: { type: "count", count: wanted.keep, deleteFromStorage: true },
     })),
-    // The oplog is stored in the same place, so that any time can be restored.
+    // The oplog is archived to the same storage for point-in-time recovery.
     pitr: { enabled: true, oplogSpanMin: 5 },
   };
 }

@@ -19,7 +19,7 @@ export function describeDatabases(fleet: Fleet): string {
     "| PostgreSQL, loss of a site | a standby at another site becomes primary automatically | change `replica.primary` at every site manually |",
     "| PostgreSQL, one name for writes | `<store>-rw` always leads to the primary | `<store>-rw` leads to this site's own server |",
     "| MongoDB, loss of a site | automatic election | automatic election; change the operator's main site manually |",
-    "| Backups | the fleet file's targets | the same, with archived changes: any time can be restored |",
+    "| Backups | the fleet file's targets | the same, with point-in-time recovery |",
     "",
     ...(fleet.delivery.kind === "none"
       ? []

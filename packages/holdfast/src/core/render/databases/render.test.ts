@@ -17,7 +17,7 @@ import { databasesFamily } from "./index.ts";
 import { memoize } from "../testing/memoize.ts";
 
 // What a reader of YAML sees; a test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 const objectsOf = memoize((fleet: Fleet): { path: string; object: Data }[] => {

@@ -11,7 +11,7 @@ export interface StoreSecret {
   readonly purpose: string;
 }
 
-/** All keys, for display. */
+/** Lists the store's Secrets across all sites, for display. */
 export function storeSecrets(fleet: Fleet, store: Store): readonly StoreSecret[] {
   const sites = store.engine === "postgresql" ? store.sites : [mainSite(store)];
   return [

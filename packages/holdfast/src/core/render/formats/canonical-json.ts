@@ -1,4 +1,4 @@
-/** JSON with sorted keys and without white space: equal data is equal text, however its file was written. */
+/** Serializes JSON with sorted keys and no whitespace, so that equal data always gives the same string. */
 export function canonicalJson(value: unknown): string {
   return JSON.stringify(value, (_key, member: unknown) =>
     typeof member === "object" && member !== null && !Array.isArray(member)

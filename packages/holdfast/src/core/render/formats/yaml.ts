@@ -1,6 +1,6 @@
 /**
- * JSON data as block-style YAML, made for a fleet of a thousand sites: a general library takes twenty times as long. Keys
- * stay in the order in which they were given, except that a manifest leads with what people look for first.
+ * Serializes JSON data as block-style YAML, preserving key order. A general library is 20 times slower, which matters
+ * with a thousand sites.
  */
 export function toYaml(value: unknown): string {
   const lines: string[] = [];
@@ -32,7 +32,7 @@ function writeBlock(lines: string[], value: unknown, lead: string, indent: strin
       } else if (typeof member === "string" && isLongText(member)) {
         lines.push(`${label} |${member.endsWith("\n") ? "" : "-"}`);
         const body = member.endsWith("\n") ? member.slice(0, -1) : member;
-        // In one piece, for it may be long; an empty line stays empty.
+        // Indent the text in one pass, because it may be long. Empty lines stay empty.
         lines.push(`${indent}  ${body.replaceAll(/\n(?!\n)/g, `\n${indent}  `)}`);
       } else {
         lines.push(`${label} ${leaf(member)}`);
@@ -73,8 +73,8 @@ function escape(character: string): string {
 }
 
 /**
- * Text that reads better as a block: several lines, or long. Only where a literal block holds it exactly: printable, no
- * white space where it would be lost or taken for indentation, one line break at the end at most.
+ * Matches text that a literal block preserves exactly: printable characters, and no leading or trailing whitespace
+ * except one final newline. Blocks are used for long or multi-line text.
  */
 const BLOCK = /^(?![ \t\n])[\t\n\x20-\x7e]*[\x21-\x7e]\n?$/;
 

@@ -52,7 +52,7 @@ export function describeHelm(fleet: Fleet): string {
           ...(monitoring.kind === "azure-monitor"
             ? [
                 "`_monitoring/alerts.kql` contains the queries, based on the data that the collector sends to Application Insights. `arm/_azure/log-analytics.json` runs",
-                `them and ${monitoring.alertMail === undefined ? "sends no notifications, because the fleet file has no `monitoring.alertMail`" : `sends mails to ${monitoring.alertMail}`}. There is an alert for failed test restores, but not for missing ones.`,
+                `them and ${monitoring.alertMail === undefined ? "sends no notifications, because the fleet file has no `monitoring.alertMail`" : `sends email to ${monitoring.alertMail}`}. There is an alert for failed test restores, but not for missing ones.`,
               ]
             : [
                 "`_monitoring` contains the alerts, based on metrics of holdfast's controllers and kube-state-metrics. Controllers have no metric for the age of",
@@ -95,7 +95,7 @@ function secretsOf({ registry, monitoring, traffic }: Fleet): readonly string[] 
       : []),
     ...(monitoring.kind === "azure-monitor"
       ? [
-          `\`monitoring/azure-monitor\`, key \`connection-string\`: of the Application Insights that writes to the workspace${monitoring.workspace === undefined ? "" : ` ${monitoring.workspace}`}`,
+          `\`monitoring/azure-monitor\`, key \`connection-string\`: connects to the Application Insights resource that writes to the workspace${monitoring.workspace === undefined ? "" : ` ${monitoring.workspace}`}`,
         ]
       : []),
     ...(solver?.kind === "private-ca"

@@ -70,6 +70,7 @@ export function renderPlan(context: SiteContext, { store, backup }: StoreBackup)
               kind: "site",
               host: keeper.addresses.peering.dataHost ?? keeper.name,
               port: backup.port,
+              serverName: serverName(store.name, keeper.name),
             },
           ]),
       ...objectStoresOf(backup).map(({ name: target, kind, url, encrypted, lockDays }) => ({

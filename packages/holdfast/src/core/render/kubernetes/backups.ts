@@ -27,7 +27,7 @@ import {
 import { dataVolumeClaim, secretVolume, sharedMemoryVolume } from "./postgresql.ts";
 
 const DATA_MOUNT = "/var/lib/holdfast";
-/** Resources of the program, including a restored PostgreSQL server, which gets the smaller half. */
+/** Resources of the backup pod. A restored PostgreSQL server gets less than half of the memory. */
 const RESOURCES = { requests: { cpu: "100m", memory: "256Mi" }, limits: { memory: "1Gi" } };
 const RESTORED_MEMORY = "384Mi";
 
@@ -60,7 +60,7 @@ export function renderBackups(context: SiteContext, planned: StoreBackup): reado
       metadata: { name, namespace, labels },
       automountServiceAccountToken: false,
     },
-    // Without `data`, which is written by the program and by commands.
+    // Omit `data`, which the backup pod and the CLI write.
     { apiVersion: "v1", kind: "ConfigMap", metadata: { name: names.configMap, namespace, labels } },
     ...grant(
       { name, namespace, labels },
@@ -95,7 +95,7 @@ function renderStatefulSet(
   const secrets = [
     { name: "application-secret", secretName: application, mountPath: `${SECRET_MOUNT}/application` },
     { name: "system-secret", secretName: system, mountPath: `${SECRET_MOUNT}/system` },
-    // For the server with restored data, and for verifying the store's own.
+    // Used by the restored server, and to receive the backups of other sites.
     { name: "tls-secret", secretName: tls, mountPath: `${SECRET_MOUNT}/tls` },
     { name: "backup-secret", secretName: workload, mountPath: `${SECRET_MOUNT}/backup` },
     ...objectStoresOf(backup).map((target) => ({
@@ -158,9 +158,13 @@ function renderStatefulSet(
                 },
                 { name: "BACKUP_PLAN", value: renderPlan(context, planned) },
               ],
-              readinessProbe: { httpGet: { path: "/livez", port: "backups" }, periodSeconds: 5, timeoutSeconds: 5 },
+              readinessProbe: {
+                httpGet: { path: "/livez", port: "backups", scheme: "HTTPS" },
+                periodSeconds: 5,
+                timeoutSeconds: 5,
+              },
               livenessProbe: {
-                httpGet: { path: "/livez", port: "backups" },
+                httpGet: { path: "/livez", port: "backups", scheme: "HTTPS" },
                 periodSeconds: 30,
                 timeoutSeconds: 10,
                 failureThreshold: 6,

@@ -97,7 +97,7 @@ export function configurationName(component: string, configuration: Readonly<Rec
   return contentName(component, digest(JSON.stringify(configuration)));
 }
 
-/** The servers' certificates are signed by their own authority, which images don't know. Only its certificate is mounted, not the servers' key. */
+/** The servers' certificates are signed by their own authority, which images don't trust by default. Only its certificate is mounted, not the servers' key. */
 function authorityVolume(store: Store) {
   const { application, tls } = secretNames(store.name);
   return {
@@ -119,7 +119,7 @@ function gatewayCertificate(store: Store | undefined) {
   };
 }
 
-/** A new site adds its own authority, which programs that read the file at their start need to load. */
+/** Restarts pods when a site is added, because programs that read the CA file only at startup would miss its authority. */
 function databaseSites(stores: readonly Store[]) {
   const sites = new Set(stores.filter(isPostgresql).flatMap((store) => store.sites));
   return sites.size === 0 ? {} : { annotations: { "holdfast.dev/database-sites": [...sites].join(" ") } };
@@ -138,8 +138,8 @@ function postgresqlEnvironment(stores: readonly Store[]) {
 }
 
 /**
- * When a pod is told to stop, it is removed from the services' endpoints at the same time, but proxies learn of it later. It keeps serving for a
- * moment; otherwise users would see refused connections at each change.
+ * Keeps a terminating pod serving briefly, because endpoint changes take time to reach proxies. Otherwise users would see refused
+ * connections during every rollout.
  */
 function lingering({ ports, terminationGraceSeconds }: Component) {
   const seconds = Math.min(5, Math.floor(terminationGraceSeconds / 3));

@@ -33,7 +33,7 @@ export function renderComponent(context: SiteContext, component: Component): rea
   ];
 }
 
-/** Sorted by name, with `${site}` replaced; undefined if empty. */
+/** Returns the configuration sorted by name with `${site}` expanded, or undefined if it is empty. */
 export function configurationAt(
   context: SiteContext,
   component: Component,
@@ -109,7 +109,7 @@ export function openPortName(component: string): string {
   return `${component}-exposed`;
 }
 
-/** For users who connect without the ingress controller, at its address. */
+/** Exposes a port at the ingress address, bypassing the ingress controller. */
 function renderOpenPort(
   context: SiteContext,
   { exposure, ports }: Component,

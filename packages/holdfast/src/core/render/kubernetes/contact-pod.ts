@@ -7,7 +7,7 @@ export const CONTACT_POD = "contacts";
 export const CONTACT_LABEL = "holdfast.dev/doctor";
 
 /**
- * A pod that tests connections from inside a cluster, prints the results, and ends. Its own namespace makes cleaning up simple. It has neither
+ * A pod that tests connections from inside a cluster, prints the results, and exits. Its own namespace makes cleaning up simple. It has neither
  * logins nor secrets.
  */
 export function renderContactPod(

@@ -31,7 +31,7 @@ export function membersOf(fleet: Fleet): readonly Member[] {
   ];
 }
 
-/** The fleet with shared data for all sites. Created once, so that the effort grows linearly with the number of sites. */
+/** The fleet with shared data for all sites. Created once, so that rendering time grows linearly with the number of sites. */
 export interface FleetIndex {
   readonly fleet: Fleet;
   readonly members: readonly Member[];

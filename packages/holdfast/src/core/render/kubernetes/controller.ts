@@ -136,14 +136,14 @@ export function renderControllerAccess(context: SiteContext): readonly Manifest[
       stores.map((store) => secretNames(store.name).system),
       "get",
     ),
-    // It starts runs of cron jobs that follow a primary, whose names contain the time.
+    // The controller starts the runs of cron jobs that follow a primary. Their names contain a timestamp.
     ...(cronJobStores(context.fleet).some((store) => stores.some(({ name }) => name === store))
       ? [{ apiGroups: ["batch"], resources: ["jobs"], verbs: [...READ, "patch", "delete"] }]
       : []),
   ]);
 }
 
-/** For the endpoints of `<store>-rw`, which lead to the primary. */
+/** Permissions for the `<store>-rw` endpoints, which point to the primary. */
 function endpointRules(resourceNames: readonly string[]): readonly unknown[] {
   const slices = { apiGroups: ["discovery.k8s.io"], resources: ["endpointslices"] };
   return [
@@ -152,7 +152,7 @@ function endpointRules(resourceNames: readonly string[]): readonly unknown[] {
   ];
 }
 
-/** Returns no rule without names, because such a rule would apply to all objects. */
+/** Returns no rule if the list of names is empty, because the rule would match all objects. */
 function namedRule(resource: string, resourceNames: readonly string[], verb: string): readonly unknown[] {
   return resourceNames.length === 0 ? [] : [{ apiGroups: [""], resources: [resource], resourceNames, verbs: [verb] }];
 }

@@ -4,7 +4,7 @@ import { fleetNamed } from "../testing/examples.ts";
 import { renderSite } from "./index.ts";
 
 // A test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 const WEB = "      exposure:\n        port: http\n        paths: [/]\n";

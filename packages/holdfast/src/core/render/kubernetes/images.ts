@@ -24,7 +24,7 @@ export function mongodbImage(registry: Registry): OwnImage {
   return { image: `${registry.server}/mongo:${MONGODB_VERSION}`, version: MONGODB_VERSION };
 }
 
-/** Returns the tag of an image reference, if it has one. Digests aren't readable. */
+/** Returns the tag of an image reference, if any. Ignores digests, which aren't human-readable. */
 export function imageTag(image: string): string | undefined {
   const name = image.slice(image.lastIndexOf("/") + 1).split("@")[0] ?? "";
   const colon = name.indexOf(":");

@@ -49,7 +49,7 @@ export function renderHosts(context: SiteContext): readonly Manifest[] {
     apiVersion: "networking.k8s.io/v1",
     kind: "Ingress",
     metadata: {
-      // Contains dots, so it can't be a component's name.
+      // The host name contains dots, so it can't collide with a component name.
       name: host,
       namespace: application.namespace,
       labels: ownedLabels({ fleet: name, site: context.name }),

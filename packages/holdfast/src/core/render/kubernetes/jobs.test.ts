@@ -3,7 +3,7 @@ import { renderSite } from "./index.ts";
 import { fleetNamed } from "../testing/examples.ts";
 
 // A test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 function objectsAt(site: number, edit?: (text: string) => string): readonly Data[] {

@@ -32,7 +32,7 @@ export function cronJobsAt(context: SiteContext, component: Component): readonly
   return component.cronJobs.filter((job) => runsAt(context, component, job));
 }
 
-/** Not created as suspended at other sites, because Kubernetes catches up on missed runs when a CronJob is resumed. */
+/** Other sites get no CronJob rather than a suspended one, because Kubernetes catches up on missed runs when it is resumed. */
 function runsAt({ fleet, name }: SiteContext, component: Component, { sites }: CronJob): boolean {
   if (sites === "all") return true;
   return (sites === "primary" ? (primaryStoreOf(fleet, component)?.sites ?? []) : sites).includes(name);

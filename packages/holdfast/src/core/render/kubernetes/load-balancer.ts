@@ -64,7 +64,7 @@ function internalWhereOwn(context: SiteContext, host: string | undefined) {
 }
 
 /**
- * On Azure, load balancers are public by default, which must not happen for addresses of other sites only. AKS reads the address from an annotation
+ * On Azure, load balancers are public by default, but site-to-site addresses must stay private. AKS reads the address from an annotation
  * and may stop supporting `loadBalancerIP`, which is deprecated in Kubernetes. The Hub's older provider needs it.
  * https://cloud-provider-azure.sigs.k8s.io/topics/loadbalancer/#loadbalancer-annotations
  */

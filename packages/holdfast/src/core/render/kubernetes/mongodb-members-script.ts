@@ -11,7 +11,7 @@
  * added before that site has returned. Only one vote changes at a time, because otherwise two majorities could exist. A new member
  * votes only when it has the data, because otherwise a majority could exist without the data.
  * https://www.mongodb.com/docs/manual/reference/method/rs.reconfig/
- * - A primary is never removed: a person asks it to step down when it suits them.
+ * - A primary is never removed: an operator must step it down first.
  *
  * The script contains no backslashes and no template strings. Functions before "the shell" are pure.
  */

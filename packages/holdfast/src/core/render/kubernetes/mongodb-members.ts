@@ -16,7 +16,7 @@ const CONTAINER = "members";
 const NEEDS_A_PERSON = 3;
 /** Other sites may be deployed days later. */
 const WAIT_DAYS_MAX = 7;
-/** After that, the Job is deleted, and the next deployment creates it again, which repairs changes made since. */
+/** How long a finished Job is kept. Once it is deleted, the next deployment recreates it, which corrects any drift. */
 const KEPT_SECONDS = 60 * 60;
 
 /**

@@ -26,7 +26,7 @@ const TLS_MOUNT = "/etc/mongodb/tls";
 /** Storage of an arbiter: the set's configuration and its votes. If it lost them, it could vote twice. */
 const ARBITER_STORAGE = "1Gi";
 
-/** Equal members at this site: those with data, or the arbiters. */
+/** A group of identical members at this site: data members or arbiters. */
 interface Members {
   readonly name: string;
   readonly count: number;
@@ -125,7 +125,7 @@ function renderStatefulSet(
           ...pullSecrets(registry),
           ...criticalPriority,
           securityContext: podSecurityContext(context),
-          // A primary steps down and hands over before it ends.
+          // A primary steps down and hands over before it exits.
           terminationGracePeriodSeconds: 60,
           topologySpreadConstraints: spread(selector),
           containers: [

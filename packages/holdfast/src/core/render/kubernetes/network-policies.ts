@@ -91,7 +91,7 @@ export function jobPolicies(context: SiteContext, component: Component): readonl
   const { fleet } = context;
   const { namespace } = fleet.application;
   const jobs = jobsOf(fleet, name);
-  // Contain dots, so they can't be names of components.
+  // These names contain dots, so they can't collide with component names.
   const own = policy(context, namespace, `${name}.jobs`, jobs, { ingress: [], egress: reach(context, connectsTo) });
   const targets = connectsTo.flatMap((target) => {
     const [local] = reach(context, [target]) as readonly {

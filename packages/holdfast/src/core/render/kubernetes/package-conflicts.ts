@@ -13,9 +13,9 @@ import { requiredSecrets } from "./secrets.ts";
 import { renderSite } from "./site.ts";
 
 export interface PackageConflict {
-  /** Place of the package in the fleet file. */
+  /** Index of the package in the fleet file. */
   readonly index: number;
-  /** For example `search has the Service ratings/web, and so has holdfast`. */
+  /** For example `search contains the Service ratings/web, which also belongs to holdfast`. */
   readonly message: string;
 }
 

@@ -31,10 +31,10 @@ export function renderPackage(context: SiteContext, source: Package): readonly M
 }
 
 interface Adoption {
-  /** Namespace of objects without one. */
+  /** Default namespace. */
   readonly namespace: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** May contain the definitions of the objects' kinds. */
+  /** Manifests that may include the CRDs for these objects. */
   readonly definitions: readonly Manifest[];
 }
 
@@ -102,7 +102,7 @@ function portsOf(services: readonly ServiceObject[]): readonly PolicyPort[] {
   return [...ports.values()];
 }
 
-/** Returns every `name` below a place, because Ingresses and routes of the Gateway API refer to Services at different depths. */
+/** Collects all nested `name` fields, because Ingresses and routes of the Gateway API refer to Services at different depths. */
 function namesIn(data: unknown): readonly string[] {
   if (typeof data !== "object" || data === null) return [];
   return Object.entries(data).flatMap(([key, value]: [string, unknown]) =>

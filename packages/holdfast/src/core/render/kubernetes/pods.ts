@@ -2,7 +2,7 @@ import { assignsPodUsers } from "../../spec/index.ts";
 import type { Registry, Resources } from "../../spec/index.ts";
 import type { SiteContext } from "./context.ts";
 
-/** User of the pods. Platforms that assign user IDs reject others. */
+/** The pods' user IDs. Omitted on platforms that assign their own and reject others. */
 export function userIds<T extends object>({ platform }: Pick<SiteContext, "platform">, ids: T): T | object {
   return assignsPodUsers(platform) ? {} : ids;
 }

@@ -91,7 +91,7 @@ export function renderPostgresql(context: SiteContext, store: PostgresqlStore): 
     ),
     // Provides the pod's host name. Published before the pod is ready, because the agent must be reachable for the server to become ready.
     service(store.name, { clusterIP: "None", publishNotReadyAddresses: true, selector, ports: [port] }),
-    // Has no selector: the primary may be at another site, so the controller sets the endpoints.
+    // No selector: the primary may be at another site, so the controller sets the endpoints.
     service(names.readWrite, { type: "ClusterIP", ports: [{ ...port, targetPort: POSTGRESQL_PORT }] }),
     service(names.readOnly, { type: "ClusterIP", selector, ports: [port] }),
     ...(store.sites.length < 2

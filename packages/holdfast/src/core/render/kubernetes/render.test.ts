@@ -10,7 +10,7 @@ import { fleetNamed, fleetOf, fleets } from "../testing/examples.ts";
 import { memoize } from "../testing/memoize.ts";
 
 // Rendered data as a reader of YAML would see it: a test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 function allFiles(fleet: Fleet) {

@@ -4,7 +4,7 @@ import type { RequiredSecret, SecretSource } from "./secrets.ts";
 import { PEER_KUBECONFIG, VOTER_TOKEN, peerSecretName } from "../../cluster-objects/index.ts";
 import { registersOf } from "./stores.ts";
 
-/** For people who create Secrets: names and purposes, never secret values. */
+/** Renders the page that lists each Secret's name and purpose. It contains no secret values. */
 export function describeSecrets(context: SiteContext): string {
   const logins: PeerLogin[] = [];
   const others: RequiredSecret[] = [];
@@ -42,7 +42,7 @@ function describeSource(source: SecretSource): string {
     case "random":
       return "random, URL-safe";
     case "age-identity":
-      return "a private key of age, as printed by `age-keygen`";
+      return "an age private key, as printed by `age-keygen`";
     case "template":
       return `\`${source.template}\``;
     case "given":
@@ -63,7 +63,7 @@ interface PeerLogin {
 }
 
 /**
- * Lists all logins together, because with a thousand sites, each has a thousand of them. Explains how to create them, because vaults don't contain
+ * Lists all logins in one section, because each site has one per peer. Explains how to create them, because vaults don't contain
  * them.
  */
 function describeLogins({ name: site, fleet }: SiteContext, logins: readonly PeerLogin[]): readonly string[] {

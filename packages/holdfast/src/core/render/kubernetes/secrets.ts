@@ -42,7 +42,7 @@ export type SecretSource =
   | { readonly kind: "fixed"; readonly value: string }
   /** A random value of 32 bytes, with URL-safe characters, because it is used in connection strings. */
   | { readonly kind: "random" }
-  /** A private key of age, as created by `age-keygen`. */
+  /** An age private key, as created by `age-keygen`. */
   | { readonly kind: "age-identity" }
   /** `{key}` is replaced by another key of the same Secret. */
   | { readonly kind: "template"; readonly template: string }
@@ -66,7 +66,7 @@ export function secretsAt(context: SiteContext): readonly RequiredSecret[] {
   const add = (secret: Omit<RequiredSecret, "keys">, keys: readonly SecretKey[]): void => {
     const id = `${secret.namespace}/${secret.name}`;
     const known = secrets.get(id);
-    // The store's description of its keys has priority over that of a component.
+    // The store's description of a key takes precedence over a component's.
     const added = keys.filter((key) => !known?.keys.some((other) => other.key === key.key));
     secrets.set(id, { ...(known ?? secret), keys: [...(known?.keys ?? []), ...added].sort(byKey) });
   };
@@ -105,7 +105,7 @@ function addApplicationSecrets(context: SiteContext, add: Add): void {
     add({ namespace, name: secretNames(name).tls, type: "Opaque", sameAtEverySite: false }, [authorityKey]);
   }
   const tls = tlsSecretName(context);
-  // cert-manager writes its own.
+  // cert-manager creates this Secret itself.
   if (tls !== undefined && traffic.tls.kind === "secret") {
     add({ namespace, name: tls, type: "kubernetes.io/tls", sameAtEverySite: false }, [
       { key: "tls.crt", purpose: `certificate chain for ${hostsOf(traffic).join(", ")}`, source: { kind: "given" } },

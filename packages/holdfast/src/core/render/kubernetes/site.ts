@@ -37,7 +37,7 @@ import { renderVoter, renderVoterToken } from "./voter.ts";
 
 /** Related manifests in a folder. */
 export interface ManifestGroup {
-  /** Relative to the site's folder; "" is that folder. */
+  /** Path relative to the site's folder. Empty for the folder itself. */
   readonly folder: string;
   readonly manifests: readonly Manifest[];
 }

@@ -1,12 +1,12 @@
 import type { Fleet, Member, SiteName } from "../../spec/index.ts";
 
-/** Agent of a stage. */
+/** The agent that runs a stage. */
 export type Agent =
   /** A hosted agent on the Internet. */
   | { readonly kind: "hosted" }
   /** A self-hosted agent, which needs only outgoing HTTPS, and can reach endpoints on the local network. */
   | { readonly kind: "self-hosted"; readonly pool: string }
-  /** Any site's agents: those of the run's site, or the first pool whose site isn't excluded. Two or more. */
+  /** An agent from one of two or more pools: the selected site's pool, or the first whose site isn't excluded. */
   | { readonly kind: "self-hosted-anywhere"; readonly pools: readonly SitePool[] };
 
 export interface SitePool {
@@ -21,7 +21,7 @@ export interface Endpoints {
 }
 
 /**
- * The pattern's two decisions. Each endpoint is decided separately: hosted agents can use it if it is reachable from the Internet. AKS Engine's
+ * Chooses the agent, following the pattern. Each endpoint is considered separately: hosted agents can use it if it is reachable from the Internet. AKS Engine's
  * scale, upgrade and rotate-certs need both endpoints, because they also drain nodes. Disconnected Hubs and on-premises servers have no hosted
  * agents, and neither has Jenkins.
  */
@@ -50,7 +50,7 @@ function isIsolated({ platform }: Pick<Member, "platform">): boolean {
   return platform.kind === "azure-stack-hub" && platform.connectivity === "disconnected";
 }
 
-/** Sites with a link to it, whose agents can reach it through the link. */
+/** Returns the linked sites, whose agents can reach this site. */
 function joinedTo({ links }: Fleet, site: SiteName): readonly SiteName[] {
   return links.flatMap(({ between }) => (between.includes(site) ? between.filter((each) => each !== site) : []));
 }

@@ -60,7 +60,7 @@ function mainPipeline(fleet: Fleet, stages: readonly Stage[]): unknown {
       parameter("site", siteChoice(stages)),
       parameter("without", withoutChoice(stages)),
     ],
-    // IDs and locations, which aren't secret. Without Key Vault also secrets: those for the vault, or all.
+    // Holds non-secret IDs and locations. Without Key Vault, it also holds the vault login or all secrets.
     variables: [{ group: fleet.name }],
     stages: stages.flatMap((stage) => stageOf(fleet, stage)),
   };
@@ -203,7 +203,7 @@ function stepsOf(fleet: Fleet, stage: Stage): unknown {
     : { template: "_templates/run.yml", parameters };
 }
 
-/** Values that the template of steps reads. */
+/** Secrets for the step template to fetch. */
 function fetchParameter(fleet: Fleet, stage: Stage): Readonly<Record<string, string>> {
   switch (fleet.access.secrets.kind) {
     case "azure-key-vault":
@@ -230,7 +230,7 @@ const checkSteps = {
     {
       // A run locks an environment only during a stage, so two runs could alternate between sites.
       bash: "rendered/pipelines/alone.sh",
-      displayName: "No older run is active",
+      displayName: "Check that no older run is active",
       env: { SYSTEM_ACCESSTOKEN: "$(System.AccessToken)" },
     },
     {
@@ -240,14 +240,14 @@ const checkSteps = {
     },
     {
       task: "PublishTestResults@2",
-      displayName: "Findings as tests",
+      displayName: "Publish findings as test results",
       condition: "succeededOrFailed()",
       inputs: { testResultsFormat: "JUnit", testResultsFiles: "$(Build.ArtifactStagingDirectory)/check/check.xml" },
     },
     {
       // Name that the SARIF tab and code scanning look for. On-premises servers have this task, too.
       task: "PublishBuildArtifacts@1",
-      displayName: "Findings as SARIF",
+      displayName: "Publish findings as SARIF",
       condition: "succeededOrFailed()",
       inputs: { PathtoPublish: "$(Build.ArtifactStagingDirectory)/check", ArtifactName: "CodeAnalysisLogs" },
     },
@@ -335,7 +335,7 @@ function clusterSteps(fleet: Fleet): unknown {
       {
         task: "DownloadBuildArtifacts@1",
         displayName: keptState.restore,
-        // The first run has none.
+        // There is no artifact on the first run.
         continueOnError: true,
         inputs: {
           buildType: "specific",
@@ -353,7 +353,7 @@ function clusterSteps(fleet: Fleet): unknown {
       },
       {
         bash: `mkdir -p "${STATE_COPY}" && cp -a "$(Pipeline.Workspace)/download/${artifact}/." "${STATE_COPY}/" || true`,
-        displayName: "Prepare it",
+        displayName: "Prepare the output",
       },
       ...fetchAndRun(fleet, "${{ parameters.env }}"),
       {

@@ -10,7 +10,7 @@ import { modes, stagesOf } from "./plan.ts";
 import type { Stage } from "./plan.ts";
 
 // Rendered data as a reader of YAML would see it: a test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 interface Choice {
@@ -66,7 +66,7 @@ const readers = {
       const code = groovy
         .replaceAll(/(params\.\w+) in (\[[^\]]*\])/g, "$2.includes($1)")
         .replaceAll(/([!=])=/g, "$1==");
-      // eslint-disable-next-line @typescript-eslint/no-implied-eval
+      // oxlint-disable-next-line typescript/no-implied-eval
       return new Function("params", `return ${code}`)(choice);
     };
     const blocks = text.split(/^ {4}stage\(/m).slice(1);

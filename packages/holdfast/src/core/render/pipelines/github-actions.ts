@@ -60,7 +60,7 @@ function workflow(fleet: Fleet): unknown {
         },
       },
     },
-    // Two runs could change two sites at the same time.
+    // Concurrent runs could change two sites at the same time.
     concurrency: { group: fleet.name, "cancel-in-progress": false },
     permissions: { contents: "read" },
     env: { MODE: MODE },
@@ -115,7 +115,7 @@ function runnerOf(agent: Agent): unknown {
 }
 
 const defaults = { mode: modeChoice.default, site: "all", without: "none" } as const;
-/** A push has no inputs. */
+/** Falls back to the default, because push events have no inputs. */
 const input = (name: keyof typeof defaults): string => `(inputs.${name} || '${defaults[name]}')`;
 const is = (name: keyof typeof defaults, word: string): string => `${input(name)} == '${word}'`;
 const isNot = (name: keyof typeof defaults, word: string): string => `${input(name)} != '${word}'`;
@@ -150,18 +150,18 @@ const checkSteps: readonly unknown[] = [
     env: { HOLDFAST_PACKAGE: "${{ vars.HOLDFAST_PACKAGE }}" },
   },
   {
-    name: "This workflow is the rendered one",
+    name: "Check that this workflow is up to date",
     run: "cmp .github/workflows/deliver.yml rendered/pipelines/github-actions.yml",
   },
   {
-    name: "Findings as code scanning",
+    name: "Upload findings to code scanning",
     if: "${{ !cancelled() }}",
     "continue-on-error": true,
     uses: actions.sarif.uses,
     with: { sarif_file: "results/check.sarif" },
   },
   {
-    name: "Findings as tests",
+    name: "Publish findings as test results",
     if: "${{ !cancelled() }}",
     uses: actions.upload.uses,
     with: { name: "check", path: "results" },

@@ -29,8 +29,8 @@ import {
 } from "./scripts/hub-scripts.ts";
 
 /**
- * Purpose of a run. `deploy` deploys the fleet file to all sites. Users start the others: `first-deploy` for a new fleet, whose sites are checked
- * at the end, because none works before enough of them can vote; and the rest for one site.
+ * Run modes. `deploy` deploys the fleet file to all sites; the others are started manually. `first-deploy` is for a new fleet and
+ * checks the sites at the end, because none works without a quorum. The rest apply to one site.
  */
 export const modes = [
   "deploy",
@@ -43,12 +43,12 @@ export const modes = [
 ] as const;
 export type Mode = (typeof modes)[number];
 
-/** The stages, independent of the pipeline system. */
+/** A stage, independent of the pipeline system. */
 export interface Stage {
   /** Letters, digits and underscores. */
   readonly id: string;
   readonly title: string;
-  /** Undefined for the whole fleet. */
+  /** Target site. Undefined for a fleet-wide stage. */
   readonly site?: SiteName;
   readonly agent: Agent;
   readonly modes: readonly Mode[];
@@ -61,7 +61,7 @@ export interface Stage {
   readonly secrets: readonly { readonly env: string; readonly value: StoredValue }[];
   /** Variables of the pipeline that aren't secret. */
   readonly variables: readonly string[];
-  /** Whether a person must approve it first. */
+  /** Whether the stage requires manual approval. */
   readonly approval: boolean;
   /** Whether it stores the encrypted output of AKS Engine. */
   readonly keepsState: boolean;
@@ -71,7 +71,7 @@ export interface Stage {
 const BUILD: readonly Mode[] = ["deploy", "first-deploy", "redeploy"];
 const CHANGE: readonly Mode[] = ["scale", "upgrade", "upgrade-os-image", "rotate-certs"];
 
-/** In order: each stage waits for the previous one, and a failure stops the following ones. */
+/** Returns the stages in order. Each waits for the previous one, and a failure stops the run. */
 export function stagesOf(fleet: Fleet): readonly Stage[] {
   const ordered = deployOrder(fleet);
   const perSite = ordered.map((member, index) => siteStages(fleet, member, index));
@@ -207,7 +207,7 @@ function siteStages(fleet: Fleet, member: Member, index: number): readonly Stage
             title: `${site}: scale, upgrade or rotate`,
             agent: agentFor(fleet, member, { management: true, kubernetesApi: true }),
             modes: CHANGE,
-            // 15 minutes per machine, and time for AKS Engine's start and end.
+            // 15 minutes per machine, plus AKS Engine's setup and cleanup.
             minutesMax:
               60 +
               15 *
@@ -279,7 +279,10 @@ function databasesStage(
   });
 }
 
-/** Standbys of a new store need their primary, and MongoDB's main site the members of other sites. Those that were too early are deployed now. */
+/**
+ * Deploys the stores that had to wait for a later site: new standbys need their primary, and MongoDB's main site needs
+ * the other members.
+ */
 function restStages(fleet: Fleet, member: Member): readonly Stage[] {
   if (!operatedStoresAt(fleet, member).some((each) => waitsForLater(fleet, each))) return [];
   return [
@@ -321,7 +324,7 @@ function platformVariables({ traffic: { tls } }: Fleet, { role }: Member): reado
   return ["SUBSCRIPTION_ID", "RESOURCE_GROUP", "TENANT_ID", "CLIENT_ID"].map((name) => `AZURE_DNS_${name}`);
 }
 
-/** A register needs all voters at first, so each site must have all logins before anything waits for a store. */
+/** Initializing a register requires all voters, so each site must have all logins before anything waits for a store. */
 function loginStages(fleet: Fleet, member: Member): readonly Stage[] {
   if (registersOf(fleet).length === 0 || requiredSecrets(fleet, member.name).length === 0) return [];
   return [

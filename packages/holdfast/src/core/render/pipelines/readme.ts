@@ -95,7 +95,7 @@ function setUp(fleet: Fleet): readonly string[] {
       return [
         "## Setup\n",
         "1. Run `cp rendered/pipelines/github-actions.yml .github/workflows/deliver.yml`, also after each change: the first job compares the files.",
-        `2. Create variables of the repository: ${named}${vault}.`,
+        `2. Create repository variables: ${named}${vault}.`,
         ...(publicAzure
           ? [
               "3. Set `AZURE_LOGIN_CLIENT_ID`, `AZURE_LOGIN_TENANT_ID` and `AZURE_LOGIN_SUBSCRIPTION_ID` to an identity with federated credentials for this repository's environments.",

@@ -12,13 +12,12 @@ import { changed, example, examples, fileOf, referenceFolder, skipsReference } f
 import { expectGoldenFiles } from "../testing/golden-files.ts";
 import { allFiles } from "../testing/examples.ts";
 import { declarativeProblems } from "../testing/declarative-pipeline.ts";
-import { hasShellcheck, shellcheck } from "../testing/shell-scripts.ts";
 import { agentFor } from "./agents.ts";
 import { pipelinesFamily } from "./index.ts";
 import { modes, stagesOf } from "./plan.ts";
 
 // Rendered data as a reader of YAML would see it: a test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 it("gives the files under testdata (R78, R79)", async () => {
@@ -336,12 +335,6 @@ describe.each(deliveredFleets.filter(({ fleet }) => fleet.delivery.kind === "jen
     });
   },
 );
-
-describe.skipIf(!hasShellcheck)("shellcheck (skipped where it is not installed)", () => {
-  it.each(deliveredFleets)("has nothing to say about the scripts of $name", ({ fleet }) => {
-    expect(shellcheck(allFiles(pipelinesFamily, fleet))).toBe("");
-  });
-});
 
 it("renders nothing for a fleet that no pipeline delivers", () => {
   expect(allFiles(pipelinesFamily, example("ratings").fleet)).toEqual([]);

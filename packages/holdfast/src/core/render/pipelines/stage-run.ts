@@ -4,7 +4,7 @@ import type { SitePool } from "./agents.ts";
 import { modes } from "./plan.ts";
 import type { Mode, Stage } from "./plan.ts";
 
-/** Logic of a run that all pipeline systems share; each system only has its own syntax. */
+/** Run logic shared by all pipeline systems, which differ only in syntax. */
 
 /** Parameters of a manual run. */
 export const modeChoice = {
@@ -27,15 +27,15 @@ function sitesOf(stages: readonly Stage[]): readonly string[] {
   return [...new Set(stages.flatMap(({ site }) => (site === undefined ? [] : [site])))];
 }
 
-/** Selections for which a stage runs; undefined for all. */
+/** Run parameters that select a stage. An undefined field matches any value. */
 export interface Choices {
   readonly modes?: readonly string[];
   readonly of?: {
-    /** In a run for this site. */
+    /** The stage runs when this site is selected. */
     readonly site: string;
-    /** In a run for all sites, unless the site is excluded. */
+    /** Whether the stage also runs when all sites are selected, unless its site is excluded. */
     readonly inAll: boolean;
-    /** In a run that rebuilds one of these sites, unless the site is excluded, because the new address and logins are needed. */
+    /** The stage also runs when one of these sites is rebuilt, to get the new address and logins, unless its site is excluded. */
     readonly rebuilt: readonly string[];
   };
 }
@@ -55,7 +55,10 @@ export function choicesOf({ modes: forModes, site, alsoFor }: Stage): Choices {
 
 export const rebuilding = "redeploy" satisfies Mode;
 
-/** Condition for using a pool: in a run for `site`, or for none of `others` with or without `lost`. */
+/**
+ * A pool is used in runs for `site`. If `lost` is set, it is also used in runs for none of `others`, provided that `lost.leftOut`
+ * matches whether `lost.site` is excluded.
+ */
 export interface PoolUse extends SitePool {
   readonly others: readonly string[];
   readonly lost?: { readonly site: string; readonly leftOut: boolean };

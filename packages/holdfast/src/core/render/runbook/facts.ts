@@ -10,7 +10,7 @@ export interface Facts {
   readonly postgresql: readonly PostgresqlStore[];
   readonly mongodb: readonly MongodbStore[];
   readonly hasPipeline: boolean;
-  /** In the order in which sites are updated. */
+  /** Sites in update order. */
   readonly order: readonly SiteName[];
 }
 

@@ -33,7 +33,7 @@ function runbook(fleet: Fleet): readonly Block[] {
   return [
     { kind: "heading", level: 1, text: `Runbook of ${fleet.name}` },
     text(
-      "Rendered by holdfast from the fleet file. Don't edit this page: change the fleet file and render it again. Keep a printed copy, because the place where it is stored may be unavailable.",
+      "Rendered by holdfast from the fleet file. Don't edit this page: change the fleet file and render it again. Keep a printed copy, because the online version may be unavailable during an outage.",
     ),
     ...overview(facts),
     ...decisions(facts),

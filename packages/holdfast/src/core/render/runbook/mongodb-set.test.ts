@@ -18,7 +18,7 @@ import {
 } from "./mongodb-set.ts";
 
 // A configuration as MongoDB has it, and rendered objects as a reader of YAML sees them.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 const hubs = example("ratings-azure-stack-hub").fleet;

@@ -47,7 +47,7 @@ export function lossesOf(fleet: Fleet, store: MongodbStore): readonly AfterLoss[
 interface Shell {
   /** Members with data at a remaining site. The command runs in the pod of the first one. */
   readonly members: readonly PlacedMember[];
-  /** Connects to the first member itself, primary or not; otherwise to the primary. */
+  /** Whether to connect directly to the first member instead of the primary. */
   readonly direct?: boolean;
 }
 

@@ -16,7 +16,7 @@ interface Schema {
   }[];
 }
 
-/** Schemas from the OpenAPI documents of a Kubernetes API server, with closed objects; read once. */
+/** Schemas from the OpenAPI documents of a Kubernetes API server, with unknown fields rejected. Cached after the first read. */
 export function apiObjectValidators(reference: string): Validators {
   return (read ??= readDocuments(reference));
 }

@@ -18,7 +18,7 @@ function expanded(value: unknown, parameters: Parameters): unknown {
   );
 }
 
-/** An item of a list may be a condition with the items that it stands for. */
+/** Expands a list item, which may be a condition with nested items. */
 function items(item: unknown, parameters: Parameters): readonly unknown[] {
   const [key = "", listed]: readonly unknown[] =
     typeof item === "object" && item !== null ? (Object.entries(item)[0] ?? []) : [];
@@ -27,7 +27,7 @@ function items(item: unknown, parameters: Parameters): readonly unknown[] {
   return holds(condition, parameters) ? (expanded(listed, parameters) as unknown[]) : [];
 }
 
-/** https://learn.microsoft.com/azure/devops/pipelines/process/expressions: a function that is not here fails the test. */
+/** Supported functions. Any other fails the test. https://learn.microsoft.com/azure/devops/pipelines/process/expressions */
 const functions: Readonly<Record<string, (...values: never[]) => boolean>> = {
   and: (...all: boolean[]) => all.every(Boolean),
   or: (...all: boolean[]) => all.some(Boolean),
@@ -41,12 +41,12 @@ function holds(expression: string, parameters: Parameters): boolean {
   const code = expression
     .replaceAll(/parameters\.(\w+)/g, (_, name: string) => {
       const value = parameters[name];
-      if (value === undefined) throw new Error(`no parameter ${name} is given`);
+      if (value === undefined) throw new Error(`missing parameter ${name}`);
       return JSON.stringify(value);
     })
     .replaceAll("'", '"')
     .replaceAll(/\b(\w+)\(/g, 'functions["$1"](');
-  // eslint-disable-next-line @typescript-eslint/no-implied-eval
+  // oxlint-disable-next-line typescript/no-implied-eval
   const evaluate = new Function("functions", `return ${code}`) as (known: typeof functions) => boolean;
   return evaluate(functions);
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
 
-/** For packages that import JSON as bundlers allow, where Node asks for an attribute: bundled first, then imported. */
+/** Bundles a package and imports it. Needed for packages that import JSON without the attribute that Node.js requires. */
 export async function bundledPackage<T>(name: string): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-bundled-"));
   try {

@@ -4,7 +4,7 @@ import { Ajv } from "ajv";
 import type { ValidateFunction } from "ajv";
 import { parse } from "yaml";
 
-/** A validator for `apiVersion kind`. Compiling one of a large definition takes seconds, so each is made once, when it is asked for. */
+/** Validators by `apiVersion kind`. They are compiled lazily and cached, because a large definition takes seconds. */
 export interface Validators {
   get(kind: string): ValidateFunction | undefined;
 }
@@ -29,14 +29,14 @@ export function customResourceValidators(reference: string): Validators {
       const known = made.get(id);
       if (known !== undefined) return known;
       const [, group = "", version = "", kind = ""] = /^([^/]+)\/(\S+) (\w+)$/.exec(id) ?? [];
-      // They are named after the plural, which is regular for all that are there.
+      // File names use the plural, which is the kind plus "s" for all these definitions.
       const file = join(reference, "shared/reference/crds", `${group}_${kind.toLowerCase()}s.yaml`);
       if (!existsSync(file)) return undefined;
       const { spec } = parse(readFileSync(file, "utf8")) as Definition;
       const schema = spec.versions.find(({ name, served }) => served && name === version)?.schema.openAPIV3Schema;
       if (schema === undefined || spec.names.kind !== kind) return undefined;
       const closed = close(schema) as { readonly properties: object };
-      // Left to the API server.
+      // The API server validates metadata itself.
       const properties = { ...closed.properties, metadata: { type: "object" } };
       const validate = new Ajv({
         strict: false,
@@ -53,7 +53,7 @@ export function customResourceValidators(reference: string): Validators {
   };
 }
 
-/** Unknown fields are refused, as a server with strict field validation does. */
+/** Makes the schema reject unknown fields, like strict field validation. */
 export function close(schema: unknown): unknown {
   if (Array.isArray(schema)) return schema.map(close);
   if (typeof schema !== "object" || schema === null) return schema;

@@ -63,7 +63,7 @@ describe("declarativeProblems", () => {
     ],
     ["the same section twice", "  agent none\n", "  agent none\n  agent none\n", /agent more than once/],
     ["the same stage twice", "stage('do')", "stage('ask')", /twice/],
-    ["an environment that assigns nothing", 'A = "', 'A "', /no assignment/],
+    ["an environment that assigns nothing", 'A = "', 'A "', /not an assignment/],
     ["an agent that is a word", "agent none", "agent somewhere", /none, any or a block/],
     ["a time for after that there is not", "post { failure {", "post { failing {", /may not have failing/],
   ])("refuses %s", (_, from, to, problem) => {

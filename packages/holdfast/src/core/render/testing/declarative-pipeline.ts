@@ -1,7 +1,6 @@
 /**
- * What Jenkins refuses in a declarative pipeline before it runs one, as far as a text shows it; Jenkins itself has a validator only
- * in a running controller. Distilled from https://www.jenkins.io/doc/book/pipeline/syntax/. It knows what our files use and what
- * that page lists, and no plugins' steps: inside `steps` anything goes.
+ * Statically checks a declarative pipeline, because Jenkins' own validator needs a running controller. Covers the
+ * syntax in our files and in https://www.jenkins.io/doc/book/pipeline/syntax/. Plugin steps aren't validated.
  */
 export function declarativeProblems(text: string): readonly string[] {
   const read = readGroovy(text);
@@ -15,7 +14,7 @@ export function declarativeProblems(text: string): readonly string[] {
 
 interface Statement {
   readonly name: string;
-  /** The words and strings between the name and the block or the end, brackets too. */
+  /** Tokens between the name and the block or the end of the statement, including brackets. */
   readonly rest: readonly string[];
   readonly block?: readonly Statement[];
 }
@@ -23,7 +22,7 @@ interface Statement {
 interface Shape {
   readonly allowed: readonly string[];
   readonly required?: readonly string[];
-  /** One of them, and one only. */
+  /** Exactly one of these is required. */
   readonly oneOf?: readonly string[];
   readonly isRepeated?: boolean;
 }
@@ -58,7 +57,7 @@ const shapes: Readonly<Record<string, Shape>> = {
   agent: { allowed: words("label node docker dockerfile kubernetes") },
 };
 
-/** Steps that need no machine. */
+/** Steps that need no agent. */
 const ANYWHERE = new Set(["echo", "error", "milestone"]);
 
 interface Place {
@@ -92,14 +91,14 @@ function inside(child: Statement, parent: string, place: Place, siblings: readon
   switch (name) {
     case "agent":
       if (block === undefined)
-        return ["none", "any"].includes(rest[0] ?? "") ? [] : [`${path}: is none, any or a block`];
+        return ["none", "any"].includes(rest[0] ?? "") ? [] : [`${path}: must be none, any or a block`];
       return check(child, "agent", { ...place, path });
     case "options":
       return check(child, `${parent} options`, { ...place, path });
     case "environment":
       if (parent === "when") return [];
       return (block ?? []).flatMap(({ name: variable, rest: [equals] }) =>
-        equals === "=" && /^[A-Za-z_]\w*$/.test(variable) ? [] : [`${path}: ${variable} is no assignment`],
+        equals === "=" && /^[A-Za-z_]\w*$/.test(variable) ? [] : [`${path}: ${variable} is not an assignment`],
       );
     case "steps": {
       const steps = (block ?? []).map((step) => step.name);
@@ -134,7 +133,7 @@ const TOKEN =
   /\/\/[^\n]*|\/\*[\s\S]*?\*\/|'''[\s\S]*?'''|"""[\s\S]*?"""|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|\n|[\w.$]+|[^\s\w]/g;
 const CLOSES: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
 
-/** Blocks and statements; a text says what does not close. */
+/** Parses blocks and statements. Returns an error message for unbalanced delimiters. */
 function readGroovy(text: string): readonly Statement[] | string {
   const tokens = [...text.matchAll(TOKEN)].map(([token]) => token).filter((token) => !/^(?:\/\/|\/\*)/.test(token));
   const open: string[] = [];

@@ -1,6 +1,6 @@
 import { changed, examples } from "./example-fleets.ts";
 
-/** Every dialect for every place where secrets are kept. */
+/** All combinations of pipeline system and secret storage. */
 const variants = ["azure-pipelines", "github-actions", "jenkins"].flatMap((kind) => {
   const dialect = ["kind: azure-pipelines", `kind: ${kind}`] as const;
   const secretsIn = (place: string) => ["secrets: { kind: azure-key-vault, vault: ratings-global-kv }", place] as const;
@@ -22,7 +22,7 @@ const variants = ["azure-pipelines", "github-actions", "jenkins"].flatMap((kind)
   ];
 });
 
-/** Fleets that a pipeline delivers: what users are given, and what it could be. */
+/** Fleets with a pipeline: the examples and their variants. */
 export const deliveredFleets = [
   ...examples.filter(({ fleet }) => fleet.delivery.kind !== "none").map(({ name, fleet }) => ({ name, fleet })),
   ...variants,

@@ -11,7 +11,7 @@ export interface Example {
   readonly fleet: Fleet;
 }
 
-/** What users are given. */
+/** The example fleets that ship with holdfast. */
 export const examples: readonly Example[] = fleets
   .filter(({ name }) => name !== "everything")
   .map(({ name, file }) => ({ name, file, ...read(file) }));
@@ -27,7 +27,7 @@ function read(file: string): Pick<Example, "text" | "fleet"> {
   return { text, fleet: fleetOf(text, file) };
 }
 
-/** An example with some of its text replaced; each replacement must find something. */
+/** Returns an example with text replaced. Throws if a replacement doesn't match. */
 export function changed(name: string, ...replacements: readonly (readonly [string, string])[]): Fleet {
   const { text, file } = example(name);
   const edited = replacements.reduce((before, [from, to]) => {
@@ -43,9 +43,9 @@ export function fileOf(family: RenderFamily, fleet: Fleet, path: string): string
   return found.content;
 }
 
-/** What was recorded of the real tools; it is not part of the project. */
+/** Folder with data recorded from the real tools, outside the repository. */
 export const referenceFolder: string | undefined =
   reference === undefined ? undefined : join(reference, "shared/reference");
 
-/** In CI an absent reference fails the tests that need it; elsewhere they are skipped. */
+/** Without the reference data, dependent tests fail in CI and are skipped elsewhere. */
 export const skipsReference = reference === undefined && process.env["HOLDFAST_CI"] === undefined;

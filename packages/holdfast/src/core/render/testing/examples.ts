@@ -4,30 +4,33 @@ import { fileURLToPath } from "node:url";
 import { membersOf, parseFleet } from "../../spec/index.ts";
 import type { Fleet } from "../../spec/index.ts";
 import type { RenderFamily, RenderedFile } from "../rendered-file.ts";
+import { memoize } from "./memoize.ts";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = ancestorWith(here, "examples/ratings") ?? here;
 
-/** Every example, and the file that uses what they do not. */
+/** All examples, plus a fleet that covers the remaining features. */
 export const fleets: readonly { readonly name: string; readonly file: string }[] = [
   ...readdirSync(join(root, "examples")).map((name) => ({ name, file: join(root, "examples", name, "holdfast.yaml") })),
   { name: "everything", file: join(here, "../kubernetes/testdata/everything.yaml") },
 ].filter(({ file }) => existsSync(file));
 
-/** `edit` changes the text first. */
+const parseOnce = memoize((file: string) => memoize((text: string) => parseFleet(text, file)));
+
+/** Loads a fleet by name, applying `edit` to its text first. */
 export function fleetNamed(name: string, edit: (text: string) => string = (text) => text): Fleet {
   const file = fleets.find((each) => each.name === name)?.file ?? name;
   return fleetOf(edit(readFileSync(file, "utf8")), file);
 }
 
-/** A fleet of this text; throws with what is wrong with it. */
+/** Parses a fleet file. Throws if it is invalid. */
 export function fleetOf(text: string, file = "holdfast.yaml"): Fleet {
-  const parsed = parseFleet(text, file);
+  const parsed = parseOnce(file)(text);
   if (parsed.ok) return parsed.value;
   throw new Error(parsed.error.map(({ message }) => message).join("\n"));
 }
 
-/** Rendered once for a fleet: tests ask for many single files. */
+/** Cached per fleet, because tests look up many individual files. */
 export function allFiles(family: RenderFamily, fleet: Fleet): readonly RenderedFile[] {
   const known = rendered.get(fleet)?.get(family);
   if (known !== undefined) return known;
@@ -40,7 +43,7 @@ export function allFiles(family: RenderFamily, fleet: Fleet): readonly RenderedF
 
 const rendered = new WeakMap<Fleet, ReadonlyMap<RenderFamily, readonly RenderedFile[]>>();
 
-/** Facts to test against, beside the project; undefined where they are not. */
+/** The nearest parent folder that contains `shared/reference`, if any. */
 export const reference = ancestorWith(here, "shared/reference") ?? ancestorWith(dirname(root), "shared/reference");
 
 function ancestorWith(from: string, path: string): string | undefined {

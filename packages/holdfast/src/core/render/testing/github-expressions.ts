@@ -1,6 +1,6 @@
 import { bundledPackage } from "./bundled-package.ts";
 
-/** What we use of the package, which comes with the parser of workflows. */
+/** The parts of `@actions/expressions` that we use. It is a dependency of the workflow parser. */
 interface Expressions {
   readonly Lexer: new (text: string) => { lex(): { readonly tokens: readonly unknown[] } };
   readonly Parser: new (
@@ -29,16 +29,16 @@ interface StatusFunction {
 
 interface Moment {
   readonly inputs: Readonly<Record<string, string>>;
-  /** Whether a job before it failed. */
+  /** Whether an earlier job failed. */
   readonly failed?: boolean;
 }
 
-/** GitHub's own evaluator of `${{ }}`, with what it is told of the jobs before. */
+/** Wraps GitHub's evaluator for `${{ }}`. The caller provides the results of earlier jobs. */
 export async function githubEvaluator(): Promise<(expression: string, moment: Moment) => unknown> {
   const { Lexer, Parser, Evaluator, data } = await bundledPackage<Expressions>("@actions/expressions");
   return (expression, { inputs, failed = false }) => {
     const inner = /^\$\{\{ (.*) \}\}$/s.exec(expression)?.[1];
-    if (inner === undefined) throw new Error(`no expression: ${expression}`);
+    if (inner === undefined) throw new Error(`not an expression: ${expression}`);
     const status = (name: string, value: boolean): StatusFunction => ({
       name,
       minArgs: 0,

@@ -102,5 +102,5 @@ function sorted(member: unknown): unknown {
 function shown(value: unknown): string {
   if (typeof value === "string") return value;
   if (typeof value === "number" || typeof value === "boolean") return String(value);
-  throw new TypeError("only text and numbers stand in a manifest");
+  throw new TypeError("only strings and numbers can be written to a manifest");
 }

@@ -6,7 +6,7 @@ import type { RenderFamily } from "../rendered-file.ts";
 import { allFiles } from "./examples.ts";
 import { goldenTexts } from "./golden-texts.ts";
 
-/** Compares what a family renders for these fleets with the files in `testdata` of the test's folder, no more and no less. */
+/** Asserts that a family's output for these fleets matches the golden files in `testdata`, with none missing or left over. */
 export async function expectGoldenFiles(
   family: RenderFamily,
   testFolder: string,
@@ -18,7 +18,7 @@ export async function expectGoldenFiles(
   const left = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)))
-    // Directly in the folder, there are also fleet files to render.
+    // Skip other top-level files, which are input fleet files.
     .filter((name) => (name.includes("/") || name.endsWith(".diff")) && !golden.has(name));
   expect(left, `files in ${folder} that are no longer rendered: delete them`).toEqual([]);
 }

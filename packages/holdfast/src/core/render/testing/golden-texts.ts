@@ -11,7 +11,7 @@ interface RenderedFleet {
 }
 
 interface GoldenFile {
-  /** As `<fleet>/<path>`. */
+  /** Has the form `<fleet>/<path>`. */
   readonly name: string;
   readonly fleet: Fleet;
   /** Empty for files of the whole fleet. */
@@ -21,11 +21,11 @@ interface GoldenFile {
   readonly content: string;
 }
 
-/** The other fleets are scenarios, which show what they change. */
+/** The other fleets are scenarios, stored as differences. */
 const FULL_FLEETS = ["ratings", "ratings-azure-stack-hub"];
 
 const HEADING =
-  "# Each file equals the one behind its name, except for the lines shown and the names of its fleet, application, namespace, site and component.\n";
+  "# Each file equals the one listed next to it, except for the lines shown and the names of its fleet, application, namespace, site and component.\n";
 
 /**
  * Returns the golden files by name. `<fleet>/<path>` holds a file in full only if no earlier one resembles it, and `<fleet>.diff` holds the differences
@@ -60,7 +60,7 @@ export function goldenTexts(fleets: readonly RenderedFleet[]): ReadonlyMap<strin
   return golden;
 }
 
-/** Whether both are the same file, but of another site or fleet. */
+/** Whether two files are the same file in different sites or fleets. */
 function isCounterpart(one: GoldenFile, other: GoldenFile): boolean {
   const pathOf = ({ name, fleet, site }: GoldenFile) =>
     name
@@ -131,7 +131,7 @@ function differences(before: readonly string[], after: readonly string[]): reado
   return lines;
 }
 
-/** The lines that enclose this one by their indentation, or the one above. Line numbers would change with each line that is added above. */
+/** Locates a line by its enclosing lines, or by the line above. Line numbers would shift with every insertion. */
 function placeOf(line: string, above: readonly string[]): string {
   const enclosing: string[] = [];
   let indent = indentOf(line);

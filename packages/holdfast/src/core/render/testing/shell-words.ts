@@ -1,7 +1,7 @@
 /** Returns the script's lines where the text is subject to expansion: outside comments and single quotes. */
 export function interpretedLines(script: string, text: string): readonly string[] {
   const found: string[] = [];
-  /** The quotes around each command substitution that is open, and the present ones last. */
+  /** Stack of quoting states, with one more entry per open command substitution. The last is the current one. */
   let quotes: string[] = [""];
   let document: string | undefined;
   const quote = () => quotes.at(-1) ?? "";
@@ -25,7 +25,7 @@ export function interpretedLines(script: string, text: string): readonly string[
       else if (character === "'" && quote() === "") setQuote("'");
       else if (character === "#" && quote() === "" && /^$|[\s;]/.test(line.charAt(index - 1))) break;
     }
-    // Only with its word in quotes is a document taken as it is.
+    // A here-document is literal only if its delimiter is quoted.
     if (quote() === "") document = /<<-?\s*'(\w+)'/.exec(line)?.[1];
   }
   return found;

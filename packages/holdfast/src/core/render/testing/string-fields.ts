@@ -16,13 +16,13 @@ interface Schema {
 }
 
 /**
- * `sites[].platform.subscription`: every place of the fleet file where text may stand, with the patterns that it has to match. Keys
- * of the user's own are `{}`.
+ * Maps each string field of the fleet file, such as `sites[].platform.subscription`, to the patterns that it must
+ * match. `{}` stands for user-defined keys.
  */
 export function stringFields(): ReadonlyMap<string, readonly RegExp[]> {
   const root = fleetJsonSchema() as Schema;
   const found = new Map<string, readonly RegExp[]>();
-  /** `inside`: the definitions that are open. JSON may nest without end. */
+  /** `inside` lists the definitions being visited, to prevent infinite recursion. */
   const visit = (schema: Schema, path: string, inside: readonly string[] = []): void => {
     if (schema.$ref !== undefined) {
       if (inside.includes(schema.$ref)) return;
@@ -44,14 +44,14 @@ export function stringFields(): ReadonlyMap<string, readonly RegExp[]> {
   return found;
 }
 
-/** A string in a fleet file, and the name that `stringFields` has for its place. */
+/** A string in a fleet file, with its field name from `stringFields`. */
 export interface Leaf {
   readonly field: string;
   readonly path: readonly (string | number)[];
   readonly value: string;
 }
 
-/** Without words that are one of a list. */
+/** Returns the strings in the data, except enum values. */
 export function leavesOf(data: unknown, fields: ReadonlyMap<string, unknown>): readonly Leaf[] {
   const names = [...fields.keys()];
   const isAbove = (place: string) =>
@@ -68,7 +68,7 @@ export function leavesOf(data: unknown, fields: ReadonlyMap<string, unknown>): r
   return visit(data, "", []);
 }
 
-/** The data with another value at one place. */
+/** Returns a copy of the data with the value at the path replaced. */
 export function withValue(data: unknown, [key, ...rest]: Leaf["path"], value: string): unknown {
   if (key === undefined) return value;
   if (Array.isArray(data))

@@ -81,7 +81,7 @@ const streamLimits: DocumentLimits = {
 
 /**
  * Parses a stream of documents like Kubernetes' tools: YAML 1.1, where `0644` is octal, `yes` is true and `<<` merges maps, but without dates and
- * times (https://github.com/kubernetes-sigs/yaml). Skips empty documents. Has the same limits as `readDocument`.
+ * times (https://github.com/kubernetes-sigs/yaml). Skips empty documents. Like `readDocument`, it enforces size limits.
  */
 export function readDocuments(text: string, file: string): Result<readonly SourceDocument[], readonly Problem[]> {
   if (text.length > streamLimits.characters)
@@ -286,7 +286,7 @@ function* tokensOf(lexemes: BoundedLexemes, lines: LineCounter): Generator<CST.T
 }
 
 /**
- * Returns the tokens of a text, up to a limit where the library's parser would no longer take linear time, for nesting with one character per
+ * Yields tokens up to a limit, because the library's parser takes superlinear time on nesting with one character per
  * level. Nesting by indentation is limited by the size of the file.
  */
 class BoundedLexemes implements Iterable<string> {

@@ -58,13 +58,13 @@ export const backup = z
           .strictObject({
             query: s.lines(4_000).min(1).meta({ description: "One SQL statement. It runs as the database's owner." }),
             expect: z
-              .union([s.lines(4_000), z.number(), z.boolean()], { error: "expected a text, a number, true or false" })
+              .union([s.lines(4_000), z.number(), z.boolean()], { error: "expected a string, a number, true or false" })
               .meta({ description: "First value of the first row." }),
           })
           .meta({ id: "BackupCheck" }),
       )
       .exactOptional()
-      .meta({ description: "Queries that each test restore of a PostgreSQL store must answer as expected." }),
+      .meta({ description: "Queries that each test restore of a PostgreSQL store runs, with their expected results." }),
   })
   .meta({ id: "Backup", description: "Backups of a store, kept away from the site where they are taken." });
 
@@ -196,7 +196,7 @@ const group = z
   })
   .meta({ id: "Group" });
 
-const AGE_RECIPIENT_ERROR = "expected a public key of age, age1... with its checksum, as printed by `age-keygen -y`";
+const AGE_RECIPIENT_ERROR = "expected an age public key, age1... with its checksum, as printed by `age-keygen -y`";
 
 const ageRecipient = z
   .string({ error: AGE_RECIPIENT_ERROR })
@@ -224,7 +224,7 @@ export const access = z
     groups: z.array(group).prefault([]).meta({ description: "Directory groups, the same at every site." }),
     stateRecipients: z.array(ageRecipient).prefault([]).meta({
       description:
-        "Public keys of age (age1...) that can decrypt the output of AKS Engine, which contains all keys of a cluster. Without a key, the scripts refuse to build clusters.",
+        "age public keys (age1...) whose owners can decrypt the output of AKS Engine, which contains all keys of a cluster. Without a key, the scripts refuse to build clusters.",
     }),
   })
   .meta({ id: "Access", description: "Users, groups and secrets." });

@@ -145,7 +145,7 @@ function placeKey({ code, at, path = "" }: Problem): string {
   return `${code} ${at?.line ?? 0}:${at?.column ?? 0} ${last}`;
 }
 
-/** For a string instead of another type, the type is enough. */
+/** Reports only the type of an unexpected string, not its value. */
 function otherKind(message: string, value: unknown): string {
   const found = foundInstead(message, value);
   return typeof value === "string" && value !== "" ? `${found}, found a string` : found;

@@ -38,10 +38,9 @@ const addresses = z
           .hostPort()
           .exactOptional()
           .meta({ description: "Address of this site's Kubernetes API server; default port 6443." }),
-        dataHost: s
-          .host()
-          .exactOptional()
-          .meta({ description: "Host of the stores for other sites. Each store has its own `peeringPort`." }),
+        dataHost: s.host().exactOptional().meta({
+          description: "Host that other sites use to reach this site's stores. Each store has its own `peeringPort`.",
+        }),
       })
       .prefault({})
       .meta({ description: "Addresses for the other sites and the witness, usually through a VPN." }),

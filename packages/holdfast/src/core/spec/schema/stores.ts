@@ -103,7 +103,7 @@ const postgresql = z
     failback: s
       .choice(["automatic", "approved"])
       .prefault("approved")
-      .meta({ description: "Whether a returned site becomes primary again automatically." }),
+      .meta({ description: "Whether a recovered site becomes primary again automatically." }),
     soak: s.duration().prefault("60s").meta({
       description: "How long a site must have been in sync before automatic failback makes it primary again.",
     }),

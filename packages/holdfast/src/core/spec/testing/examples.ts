@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { editText } from "./edit-text.ts";
 
-/** Every folder of `examples/`. */
+/** All folders in `examples/`. */
 export const exampleNames = [
   "ratings",
   "ratings-azure-stack-hub",

@@ -1,6 +1,6 @@
 import type { Group } from "../../../spec/index.ts";
 
-/** Groups in Active Directory, which AD FS adds to its tokens. */
+/** Renders the script that creates the groups in Active Directory. AD FS includes them in its tokens. */
 export function activeDirectoryScript(groups: readonly Group[]): string {
   return `# Creates the fleet file's groups in Active Directory, adds their memberships, and prints their IDs.
 # Run it on a machine with the ActiveDirectory module, as a user who can create groups. You can run it again: it keeps existing
@@ -9,7 +9,7 @@ export function activeDirectoryScript(groups: readonly Group[]): string {
 #Requires -Modules ActiveDirectory
 [CmdletBinding(SupportsShouldProcess)]
 param(
-    # Distinguished name of the organisational unit for the groups. Default: that of the domain.
+    # Distinguished name of the organisational unit for the groups. Default: the domain's default.
     [string] $Path
 )
 Set-StrictMode -Version Latest
@@ -33,7 +33,7 @@ foreach ($group in $groups) {
             SamAccountName = $group.SamAccountName
             Description    = $group.Description
             GroupCategory  = 'Security'
-            # A global group may be a member of another one of the same domain.
+            # A global group can be a member of another global group in the same domain.
             GroupScope     = 'Global'
         }
         if ($Path) { $settings.Path = $Path }
@@ -70,7 +70,7 @@ function quote(text: string): string {
   return `'${text.replaceAll(/['\u2018\u2019\u201a\u201b]/g, "$&$&")}'`;
 }
 
-/** https://learn.microsoft.com/windows/win32/adschema/a-samaccountname: characters that aren't allowed. */
+/** Replaces characters that account names don't allow: https://learn.microsoft.com/windows/win32/adschema/a-samaccountname */
 function accountName(name: string): string {
   return name.replaceAll(/["/\\[\]:;|=,+*?<>@]/g, "-").slice(0, 256);
 }

@@ -26,7 +26,7 @@ function bodyFor(group: Group): string {
   });
 }
 
-/** Required even without mail: at most 64 characters that are valid in an address. */
+/** Graph requires a nickname even for groups without mail: up to 64 characters that are valid in an email address. */
 export function nicknameOf(name: string): string {
   const nickname = name.replaceAll(/[^A-Za-z0-9]+/g, "-").replaceAll(/^-|-$/g, "");
   return (nickname === "" ? "group" : nickname).slice(0, 64);

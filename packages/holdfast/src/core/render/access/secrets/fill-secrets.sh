@@ -13,7 +13,7 @@ source provider.sh
 
 source write-secrets.sh
 
-# The login to another voter exists after its site was deployed (publish-login.sh): run this script again then.
+# Another voter's login only exists after its site is deployed (publish-login.sh). Rerun this script at that point.
 voter_login() { # voter_login NAMESPACE NAME REFERENCE
   begin
   if fetch "$3" "$work/secret/kubeconfig" 2> /dev/null; then

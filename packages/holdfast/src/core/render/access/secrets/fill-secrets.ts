@@ -17,7 +17,7 @@ export function fillSecretsScript(site: SiteName, secrets: readonly RequiredSecr
   return shellScript(fillSecrets, { secrets: calls }, { provider: provider.shell, "write-secrets": writeSecrets });
 }
 
-/** The same for the Secrets of add-ons. Runs as the cluster's administrator, before the charts are installed. */
+/** Creates the add-ons' Secrets. Runs as the cluster's administrator, before the charts are installed. */
 export function fillPlatformScript(site: SiteName, secrets: readonly RequiredSecret[], provider: Provider): string {
   const namespaces = [...new Set(secrets.map(({ namespace }) => namespace))];
   return shellScript(

@@ -39,7 +39,7 @@ function certificateCalls(values: readonly PlannedValue[], provider: Provider): 
   return [...certificates, ["sign", ...authorities]];
 }
 
-/** Random values are generated in the vault, so that no person knows them. */
+/** Generates random values and stores them directly in the vault, so users never see them. */
 export function createMissingScript(values: readonly PlannedValue[], provider: Provider): string {
   const plain = values.flatMap((value) => {
     if (value.part !== undefined) return [];
@@ -68,7 +68,7 @@ export function publishLoginScript(site: SiteName, server: string, provider: Pro
   );
 }
 
-/** Uses the administrator's login to create one for the deployer that expires. */
+/** Uses the administrator's login to create an expiring login for the deployer. */
 export function deployerKubeconfigScript(site: SiteName, provider: Provider): string {
   const reference = provider.writable ? provider.reference(deployerKubeconfig(site)) : "";
   return shellScript(

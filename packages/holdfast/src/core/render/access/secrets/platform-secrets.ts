@@ -40,7 +40,7 @@ export function platformSecrets(fleet: Fleet, member: Member): readonly Required
     ...(monitoring.kind === "azure-monitor"
       ? [
           secret("monitoring", "azure-monitor", "Opaque", [
-            given("connection-string", "of the Application Insights that takes logs and metrics"),
+            given("connection-string", "connects to the Application Insights resource for logs and metrics"),
           ]),
         ]
       : []),

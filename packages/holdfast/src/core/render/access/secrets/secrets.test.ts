@@ -58,7 +58,7 @@ describe("secrets", () => {
       "fleet--ratings-db-app--ca-crt": "PEM",
       "fleet--ratings-db-system--agent-token": "t",
     });
-    // The value that is missing keeps its own Secret back, and only that one.
+    // A missing value blocks only the Secret that needs it.
     expect(run.status).toBe(2);
     expect(run.stderr).toContain("missing: fleet--ratings-db-system--replication-password");
     expect(run.written["ratingsapp/ratings-db-app"]).toEqual({

@@ -10,14 +10,14 @@ root="$(dirname "$here")"
 
 vault policy write "$PREFIX-pipeline" "$here/policies/pipeline.hcl"
 vault policy write "$PREFIX-administrator" "$here/policies/administrator.hcl"
-# The pipeline's tokens are good for one stage. Its role id and a secret id go into the pipeline's own secret variables
+# The pipeline's tokens last long enough for one stage. Store its role ID and a secret ID in the secret pipeline variables
 # VAULT_ROLE_ID and VAULT_SECRET_ID:
 #   vault read auth/approle/role/$PREFIX-pipeline/role-id
 #   vault write -force auth/approle/role/$PREFIX-pipeline/secret-id
 vault auth list -format=json | grep -q '"approle/"' || vault auth enable approle
 vault write auth/approle/role/"$PREFIX-pipeline" token_policies="$PREFIX-pipeline" token_ttl=2h token_max_ttl=4h secret_id_num_uses=0
 
-# One login method a cluster, so that a token of one site opens nothing of another. Set each up once with the cluster's address
+# Each cluster has its own auth method, so it can't read another site's secrets. Configure each once with the cluster's address
 # and certificate: vault write auth/kubernetes-SITE/config kubernetes_host=... kubernetes_ca_cert=@ca.crt
 for site in "${SITES[@]}"; do
   vault policy write "$PREFIX-$site" "$root/$site/vault/policy.hcl"

@@ -28,7 +28,7 @@ export function vaultFiles(fleet: Fleet, sites: readonly SiteName[]): readonly R
     {
       path: "policies/administrator.hcl",
       content: [
-        "# People who store values. The pipeline can't change passwords.",
+        "# Administrators, who store values. The pipeline can't change passwords.",
         rule(`secret/data/${root}/*`, ["create", "read", "update", "patch", "delete"]),
         rule(`secret/metadata/${root}/*`, ["read", "list", "delete"]),
       ].join("\n"),
@@ -121,7 +121,7 @@ function storeOf(fleet: Fleet, site: SiteName, namespace: string): readonly unkn
   ];
 }
 
-/** Values from the vault, neither fixed nor derived from others. */
+/** Returns the key's location in the vault. Fixed and derived values have none. */
 function remoteOf(secret: RequiredSecret, key: SecretKey, site: SiteName): readonly StoredValue[] {
   switch (key.source.kind) {
     case "random":

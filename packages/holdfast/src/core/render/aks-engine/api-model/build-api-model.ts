@@ -57,7 +57,7 @@ export type ApiModel = Readonly<Record<string, unknown>>;
 function kubernetesConfig(fleet: Fleet, site: HubSite): ApiModel {
   const { cluster, network } = site;
   return {
-    // Values of AKS Engine's sample for the Hub, whose Resource Manager throttles earlier than that of public Azure.
+    // Values from AKS Engine's Hub sample. A Hub's Resource Manager has lower rate limits than public Azure.
     cloudProviderBackoff: true,
     cloudProviderBackoffRetries: 1,
     cloudProviderBackoffDuration: 30,

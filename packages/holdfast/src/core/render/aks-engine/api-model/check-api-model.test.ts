@@ -35,7 +35,7 @@ function changed(base: unknown, change: RecordedCase["change"]): unknown {
   for (const [path, value] of Object.entries(change)) {
     const keys = path.split(".");
     const last = keys.pop()!;
-    // eslint-disable-next-line @typescript-eslint/no-explicit-any -- any JSON
+    // oxlint-disable-next-line typescript/no-explicit-any -- any JSON
     const parent = keys.reduce<any>((member, key) => (member[key] ??= {}), model);
     if (value === null) Reflect.deleteProperty(parent as object, last);
     else parent[last] = value;

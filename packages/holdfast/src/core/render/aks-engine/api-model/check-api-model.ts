@@ -39,7 +39,7 @@ function* checkCloud(model: ModelReader): Iterable<string> {
   if (location === "") yield "location is missing";
   const portal = profile.at("portalURL").text;
   if (!portal.startsWith(`https://portal.${location}.`)) {
-    yield `portalURL has to begin with https://portal.${location}.`;
+    yield `portalURL must start with https://portal.${location}.`;
   }
   yield* oneOf(profile, "identitySystem", ["azure_ad", "adfs"]);
   yield* oneOf(profile, "authenticationMethod", ["client_secret", "client_certificate"]);
@@ -71,5 +71,5 @@ function* checkServicePrincipal(properties: ModelReader): Iterable<string> {
     yield "servicePrincipalProfile takes either secret or keyvaultSecretRef";
   }
   if (reference.present && !VAULT_ID.test(reference.at("vaultID").text))
-    yield "keyvaultSecretRef.vaultID is no vault's id";
+    yield "keyvaultSecretRef.vaultID is not a valid vault ID";
 }

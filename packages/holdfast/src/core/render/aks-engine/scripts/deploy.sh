@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# Builds the cluster. Run again after an interruption, it continues with the keys that it made the first time. Where the Hub refused
-# the first attempt (a quota, a VM size) and has no machine of it, a corrected fleet file may take its place.
+# Builds the cluster. If interrupted, run it again: it resumes with the same keys. If the Hub rejected the first attempt (quota,
+# VM size) before creating any VM, you can correct the fleet file and retry.
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 # shellcheck source=common.sh
 source "$here/common.sh"
 
-# The model with what the fleet file does not say: ids, never a secret. Only in memory.
+# Fills in the IDs that the fleet file lacks. The result contains no secrets and stays in memory.
 filled_model() {
   sed -e "s/SUBSCRIPTION_ID/$SUBSCRIPTION_ID/g" -e "s/\"CLIENT_ID\"/\"$CLIENT_ID\"/" "$here/apimodel.json" > "$WORK/apimodel.json"
   printf '%s\n' "$WORK/apimodel.json"
 }
 
-# Names of the machines that AKS Engine made in the resource group.
+# Lists the VMs that AKS Engine created in the resource group.
 machines() {
   local all
   all="$(hub_machines)" || fail "can't list the machines of resource group $RESOURCE_GROUP"
@@ -52,7 +52,7 @@ elif [ -e "$MODEL" ]; then
   refuse "resource group $RESOURCE_GROUP has machines of an incomplete deployment from another model: $built
   To continue it, render the previous fleet file. To start again, delete these machines, and run this again."
 else
-  # Without the stored output their keys are lost: new ones would not fit them.
+  # The keys for these VMs are only in the stored output. New keys wouldn't work with them.
   refuse "resource group $RESOURCE_GROUP has machines, but $STATE doesn't contain their output: $built
   Copy the output from your backup. If you don't need the cluster, delete these machines, and run this again."
 fi

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Gives the whole cluster new certificates. The Kubernetes API is away while the control plane takes them: drain the site first.
-# Run again after an interruption, it continues with the certificates that it made the first time.
+# Rotates all cluster certificates. The Kubernetes API is unavailable while the control plane is updated, so drain the site first.
+# If interrupted, run it again: it resumes with the same new certificates.
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 # shellcheck source=common.sh
@@ -13,7 +13,7 @@ open_cluster
 check_progress rotate-certs certificates
 sign_in
 
-# True where AKS Engine stopped while it still prepared: no node has a new certificate. Any other last step counts as a change.
+# True if AKS Engine stopped during preparation, before any node got a new certificate. Any other step counts as a change.
 only_prepared() {
   [ -e "$made" ] || return 0
   grep -E 'INFO|level=info' "$WORK/tmp/engine.log" | tail -n 1 |
@@ -25,7 +25,7 @@ again=()
 if is_unfinished rotate-certs && [ -e "$made" ]; then
   say "continuing with the existing new certificates"
   jq .properties.certificateProfile "$made" > "$WORK/certificates.json"
-  # Part of the control plane may have them already, and not answer.
+  # Some control-plane nodes may already have the new certificates and be unreachable.
   again=(--certificate-profile "$WORK/certificates.json" --force)
 else
   rm -rf "$OUTPUT/_rotate_certs_output" "$OUTPUT/_rotate_certs_backup"

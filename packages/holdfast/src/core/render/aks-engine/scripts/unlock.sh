@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# For an operation that can't be completed, because AKS Engine fails each time, or the cluster was repaired manually.
+# Clears an operation that can't be completed because AKS Engine keeps failing or the cluster was repaired manually.
 #   unlock.sh              shows an incomplete operation
 #   unlock.sh OPERATION    marks it as complete, so that the other scripts can run
 set -euo pipefail
@@ -18,7 +18,7 @@ fi
 case "$operation" in
   deploy) refuse "$SITE isn't built yet. Run deploy.sh, which continues or explains what to delete first." ;;
   scale) consequence="the stored output may have a wrong number of workers. Run scale.sh to correct it" ;;
-  rotate-certs) consequence="nodes may have certificates of two authorities. Check that kubectl can connect before you scale or upgrade" ;;
+  rotate-certs) consequence="nodes may have certificates from two authorities. Check that kubectl can connect before you scale or upgrade" ;;
   *) consequence="nodes may have different versions. Run upgrade.sh to upgrade the rest" ;;
 esac
 [ "${1:-}" = "$operation" ] || refuse "$operation ($target) isn't complete.

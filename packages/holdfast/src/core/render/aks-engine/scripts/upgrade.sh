@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Upgrades the cluster to the Kubernetes version in the fleet file, with the release's base image. Change it there, render, then run this.
-# 12 to 15 minutes a node, one after another. Run again after an interruption, it continues with the nodes that have the old version.
+# Takes 12 to 15 minutes per node, one at a time. If interrupted, run it again to upgrade the remaining nodes.
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 # shellcheck source=common.sh
@@ -42,7 +42,7 @@ cp -p "$MODEL" "$WORK/tmp/model"
 operate upgrade "$KUBERNETES_VERSION" upgrade --api-model "$MODEL" --location "$LOCATION" --resource-group "$RESOURCE_GROUP" \
   --upgrade-version "$KUBERNETES_VERSION" "${force[@]}" "${only[@]}" "${AUTH[@]}"
 if [ "${#only[@]}" -gt 0 ]; then
-  # The output names the new version although the workers have the old one, and AKS Engine would then refuse to upgrade them.
+  # Restore the model: with the new version recorded while the workers still run the old one, AKS Engine would refuse to upgrade them.
   mv -f "$WORK/tmp/model" "$MODEL"
   say "the control plane of $SITE has Kubernetes $KUBERNETES_VERSION. Run upgrade.sh to upgrade its workers"
   exit 0

@@ -1,6 +1,6 @@
 import type { Edit } from "../../../spec/testing/examples.ts";
 
-/** The cluster of the Azure Stack Hub example, with one change each: what the real AKS Engine said to it is in testdata/engine-answers.json. */
+/** Each case makes one change to the Azure Stack Hub example. AKS Engine's recorded responses are in testdata/engine-answers.json. */
 const cluster = (from: string, to: string): Edit => [from, to];
 const version = (text: string): readonly Edit[] => [["kubernetesVersion: 1.34.4", `kubernetesVersion: ${text}`]];
 const controlPlane = (text: string): readonly Edit[] => [

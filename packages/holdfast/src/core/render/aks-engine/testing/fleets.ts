@@ -13,7 +13,7 @@ const here = dirname(fileURLToPath(import.meta.url));
 
 export const goldens = join(here, "../testdata");
 
-/** Every example, and a file that uses what they do not. */
+/** All examples, plus a fleet with a proxy. */
 export const fleetFiles = [
   ...fleets.filter(({ name }) => name !== "everything"),
   { name: "proxied", file: join(goldens, "proxied.yaml") },

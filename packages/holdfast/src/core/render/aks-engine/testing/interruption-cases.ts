@@ -1,14 +1,14 @@
-/** A script that is run, and how it has to end. */
+/** A script invocation and its expected result. */
 export interface Run {
-  /** As the page says it. */
+  /** Description for the reference page. */
   readonly what: string;
   readonly script: string;
   readonly args?: readonly string[];
   readonly environment?: Readonly<Record<string, string>>;
-  /** The fleet file changes before it. */
+  /** Edit to apply to the fleet file before the run. */
   readonly edit?: readonly [from: string, to: string];
   readonly code: number;
-  /** Part of what it says, for people. */
+  /** Text that the output must contain. */
   readonly says?: string;
 }
 
@@ -26,7 +26,7 @@ const smaller = ["vmSize: Standard_D4_v2", "vmSize: Standard_D3_v2"] as const;
 const stopped = (step: string) => ({ STOP_AT: step });
 const failed = (step: string, message: string) => ({ FAIL_AT: step, FAILS_WITH: message });
 
-/** What can happen to each script of aks-engine/ at each step, and what follows. */
+/** Interruptions of each script in aks-engine/, with the recovery steps. */
 export const interruptionCases: readonly Case[] = [
   {
     script: "deploy.sh",
@@ -48,7 +48,7 @@ export const interruptionCases: readonly Case[] = [
       code: 1,
       says: "validating API model: no such thing\n  Fix the cause, then run deploy.sh again",
     },
-    then: [{ what: "`deploy.sh` takes the corrected fleet file", script: "deploy.sh", edit: smaller, code: 0 }],
+    then: [{ what: "`deploy.sh` accepts the corrected fleet file", script: "deploy.sh", edit: smaller, code: 0 }],
   },
   {
     script: "deploy.sh",
@@ -62,7 +62,7 @@ export const interruptionCases: readonly Case[] = [
     then: [
       { what: "`scale.sh` refuses: there is no cluster yet", script: "scale.sh", code: 2, says: "run deploy.sh" },
       {
-        what: "`deploy.sh` takes the corrected fleet file",
+        what: "`deploy.sh` accepts the corrected fleet file",
         script: "deploy.sh",
         edit: smaller,
         code: 0,
@@ -81,7 +81,7 @@ export const interruptionCases: readonly Case[] = [
     },
     then: [
       {
-        what: "`deploy.sh` refuses while the Hub still works on it",
+        what: "`deploy.sh` refuses while the deployment is still running on the Hub",
         script: "deploy.sh",
         environment: { AZ_RUNNING_DEPLOYMENTS: "ratings-seattle-k8s-1" },
         code: 2,
@@ -124,7 +124,7 @@ export const interruptionCases: readonly Case[] = [
       code: 1,
       says: "You can run any script",
     },
-    then: [{ what: "every script runs, here `upgrade-os-image.sh`", script: "upgrade-os-image.sh", code: 0 }],
+    then: [{ what: "any script can run, for example `upgrade-os-image.sh`", script: "upgrade-os-image.sh", code: 0 }],
   },
   {
     script: "scale.sh",
@@ -139,7 +139,7 @@ export const interruptionCases: readonly Case[] = [
     then: [
       { what: "`upgrade.sh` refuses", script: "upgrade.sh", code: 2, says: "isn't complete" },
       {
-        what: "`scale.sh` continues, also with the old number",
+        what: "`scale.sh` continues, even with the old number",
         script: "scale.sh",
         edit: ["count: 5", "count: 3"],
         code: 0,
@@ -158,7 +158,7 @@ export const interruptionCases: readonly Case[] = [
     },
     then: [
       { what: "`scale.sh` saves the number", script: "scale.sh", code: 0 },
-      { what: "every script runs, here `upgrade.sh`", script: "upgrade.sh", edit: upgraded, code: 0 },
+      { what: "any script can run, for example `upgrade.sh`", script: "upgrade.sh", edit: upgraded, code: 0 },
     ],
   },
   {
@@ -170,7 +170,7 @@ export const interruptionCases: readonly Case[] = [
       code: 1,
       says: "You can run any script",
     },
-    then: [{ what: "every script runs, here `scale.sh`", script: "scale.sh", edit: resized(4), code: 0 }],
+    then: [{ what: "any script can run, for example `scale.sh`", script: "scale.sh", edit: resized(4), code: 0 }],
   },
   {
     script: "upgrade.sh",
@@ -199,7 +199,7 @@ export const interruptionCases: readonly Case[] = [
       says: "interrupted",
     },
     then: [
-      { what: "`upgrade.sh` ends without work", script: "upgrade.sh", code: 0, says: "already has Kubernetes 1.35.0" },
+      { what: "`upgrade.sh` has nothing to do", script: "upgrade.sh", code: 0, says: "already has Kubernetes 1.35.0" },
     ],
   },
   {
@@ -213,9 +213,9 @@ export const interruptionCases: readonly Case[] = [
       says: "run upgrade.sh again to continue",
     },
     then: [
-      { what: "`unlock.sh` says what has begun", script: "unlock.sh", code: 2, says: "unlock.sh upgrade" },
-      { what: "`unlock.sh upgrade` takes it as ended", script: "unlock.sh", args: ["upgrade"], code: 0 },
-      { what: "every script runs, here `scale.sh`", script: "scale.sh", edit: resized(4), code: 0 },
+      { what: "`unlock.sh` shows the incomplete operation", script: "unlock.sh", code: 2, says: "unlock.sh upgrade" },
+      { what: "`unlock.sh upgrade` marks it as complete", script: "unlock.sh", args: ["upgrade"], code: 0 },
+      { what: "any script can run, for example `scale.sh`", script: "scale.sh", edit: resized(4), code: 0 },
     ],
   },
   {
@@ -228,7 +228,7 @@ export const interruptionCases: readonly Case[] = [
       says: "interrupted",
     },
     then: [
-      { what: "`upgrade-os-image.sh` begins with the first machine again", script: "upgrade-os-image.sh", code: 0 },
+      { what: "`upgrade-os-image.sh` starts over with the first machine", script: "upgrade-os-image.sh", code: 0 },
     ],
   },
   {
@@ -240,7 +240,7 @@ export const interruptionCases: readonly Case[] = [
       code: 1,
       says: "You can run any script",
     },
-    then: [{ what: "every script runs, here `scale.sh`", script: "scale.sh", edit: resized(4), code: 0 }],
+    then: [{ what: "any script can run, for example `scale.sh`", script: "scale.sh", edit: resized(4), code: 0 }],
   },
   {
     script: "rotate-certs.sh",
@@ -265,16 +265,16 @@ export const interruptionCases: readonly Case[] = [
 
 const ENDS: Readonly<Record<number, string>> = { 0: "done", 1: "1, failed", 2: "2, refused", 130: "130, interrupted" };
 
-/** The same for people: docs/reference/aks-engine-interruptions.md. */
+/** Renders the cases as docs/reference/aks-engine-interruptions.md. */
 export function interruptionPage(): string {
   const rows = interruptionCases.map(({ script, happens, then }) =>
     [`\`${script}\``, happens.what, ENDS[happens.code] ?? "", then.map(({ what }) => what).join("; then ")].join(" | "),
   );
   return `# When a script of aks-engine/ is interrupted or refused
 
-What happens next, for each script and each step. A test runs every row with stand-ins for AKS Engine and the Hub, and writes this page.
-After \`kill -9\` the same holds as after Ctrl-C: the next script first stores what the killed one left in memory. After a power failure the
-output that was stored last counts; while AKS Engine works it is stored every few seconds.
+This page shows how to recover at each step of each script. A test runs every row with fakes of AKS Engine and the Hub, and writes this page.
+After \`kill -9\` you recover as after Ctrl-C: the next script first stores the output that was left in memory. After a power failure the
+last stored output is used. Output is stored every few seconds while AKS Engine runs.
 
 | script | what happens | exit code | what next |
 | --- | --- | --- | --- |
@@ -287,7 +287,7 @@ According to its source, AKS Engine 0.85.0 allows 20 minutes for all workers tog
 \`upgrade.sh\` again until it succeeds. \`upgrade-os-image.sh\` begins again each time, so it can't finish if the workers need longer. In that case,
 run \`unlock.sh\`. The remaining workers get the new image with the next Kubernetes upgrade.
 
-If an operation can't end because AKS Engine fails each time, repair the cluster by hand and run \`unlock.sh\`. It says what has begun, and
-what to look at before the other scripts run again.
+If an operation can't finish because AKS Engine keeps failing, repair the cluster manually and run \`unlock.sh\`. It shows the incomplete operation and
+what to check before you run other scripts.
 `;
 }

@@ -13,22 +13,22 @@ import type { ApiModel } from "../api-model/build-api-model.ts";
 export const realEngine = process.env["AKS_ENGINE"];
 
 export interface Generated {
-  /** Why it refuses the model; absent: it accepts it. */
+  /** Error message. Undefined if the model was accepted. */
   readonly refusal?: string;
   /** `apimodel.json` with the program's defaults, and the template for the Hub. */
   readonly model?: Json;
   readonly template?: Json;
 }
 
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- the program's own JSON
+// oxlint-disable-next-line typescript/no-explicit-any -- the program's own JSON
 type Json = any;
 
-/** Making keys takes longer than all the rest, so later models get those of the first. etcd's go with the number of nodes. */
+/** Caches keys, because generating them is the slowest step. The cache is per node count, which etcd's keys depend on. */
 const keys = new Map<number, unknown>();
 
-/** `generate` needs no Hub to ask when the model has its endpoints. */
+/** Runs `generate`, which works without a Hub if the model includes the endpoints. */
 export function generate(site: HubSite, rendered: ApiModel): Generated {
-  if (realEngine === undefined) throw new Error("name the program aks-engine-azurestack in AKS_ENGINE");
+  if (realEngine === undefined) throw new Error("set AKS_ENGINE to the path of aks-engine-azurestack");
   const folder = mkdtempSync(join(tmpdir(), "holdfast-engine-"));
   const { count } = site.cluster.controlPlane;
   try {

@@ -6,7 +6,7 @@ import { engineCases } from "./engine-cases.ts";
 import { fleetOf } from "./fleets.ts";
 import { generate } from "./real-engine.ts";
 
-// AKS_ENGINE=path npx tsx --import ./scripts/text-imports.mjs .../record-engine.ts: asks the real program about each case, and writes testdata/engine-answers.json.
+// AKS_ENGINE=path npx tsx --import ./scripts/text-imports.mjs .../record-engine.ts: runs AKS Engine on each case, and writes testdata/engine-answers.json.
 
 const answers = Object.entries(engineCases).map(([name, edits]) => {
   const fleet = fleetOf(exampleText("ratings-azure-stack-hub", edits));

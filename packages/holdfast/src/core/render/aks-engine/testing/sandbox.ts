@@ -16,9 +16,9 @@ import { fileURLToPath } from "node:url";
 import { fleetOf, filesOf } from "./fleets.ts";
 import { memoize } from "../../testing/memoize.ts";
 
-/** A secret as the pipeline would give it: it may be in no file, and in no process's arguments but where AKS Engine forces it. */
+/** A secret from the pipeline. It must not appear in files, or in process arguments unless AKS Engine requires it. */
 export const CLIENT_SECRET = "the-client-secret";
-/** What the stand-in for AKS Engine writes where the real one writes private keys. */
+/** Placeholder that the fake AKS Engine writes instead of private keys. */
 export const PRIVATE_KEY = "THE-PRIVATE-KEY";
 
 export const ids = {
@@ -42,8 +42,8 @@ export interface Running {
 }
 
 /**
- * Rendered scripts on a machine where `aks-engine-azurestack`, `az` and `age` are stand-ins that record how they were called.
- * `memory` is the only folder in tmpfs, `state` is on disk.
+ * Runs the rendered scripts with fakes of `aks-engine-azurestack`, `az` and `age` that record their calls. `memory` is the only
+ * tmpfs folder; `state` is on disk.
  */
 export class Sandbox {
   readonly #root = mkdtempSync(join(tmpdir(), "holdfast-aks-"));
@@ -79,7 +79,7 @@ export class Sandbox {
     return file;
   }
 
-  /** A release as the project publishes it, with the stand-in as its program. */
+  /** Builds a release archive that contains the fake AKS Engine. */
   engineArchive(): string {
     const archive = join(this.#root, "aks-engine.tar.gz");
     execFileSync("tar", ["-C", stubs, "-czf", archive, "aks-engine-azurestack"]);
@@ -87,7 +87,7 @@ export class Sandbox {
   }
 
   start(script: string, args: readonly string[] = [], environment: Readonly<Record<string, string>> = {}): Running {
-    // A group of its own, as a terminal gives it one: Ctrl-C reaches the script and what it started.
+    // Use a separate process group, as a terminal does, so that Ctrl-C reaches the script and its children.
     const child = spawn(this.path(script), args, {
       detached: true,
       stdio: ["ignore", "ignore", "pipe"],
@@ -98,7 +98,7 @@ export class Sandbox {
     child.stderr.setEncoding("utf8").on("data", (text: string) => (stderr += text));
     const ended = new Promise<Ended>((resolve) => {
       child.on("exit", (code) => {
-        // What the script started may keep the pipe open.
+        // Child processes of the script may keep the pipe open.
         setTimeout(() => {
           resolve({ code, stderr });
         }, 20);
@@ -115,7 +115,7 @@ export class Sandbox {
     return this.start(script, args, environment).ended;
   }
 
-  /** Arguments of each call since the last look, without what only asks for a version. */
+  /** Returns the arguments of each recorded call, except version checks, and clears the record. */
   calls(tool: "engine" | "az" | "age"): string[][] {
     const file = join(this.#record, tool);
     const text = existsSync(file) ? readFileSync(file, "utf8") : "";
@@ -127,10 +127,10 @@ export class Sandbox {
       .filter(([command]) => command !== "version");
   }
 
-  /** Where the scripts find programs: stand-ins first. */
+  /** PATH for the scripts, with the fakes first. */
   readonly programs = `${stubs}:${process.env["PATH"] ?? ""}`;
 
-  /** The machines that the Hub has, a line each: name, id, state, Kubernetes version. */
+  /** The Hub's machines, one per line: name, ID, state and Kubernetes version. */
   get machines(): readonly string[] {
     const file = join(this.#record, "machines");
     return existsSync(file) ? readFileSync(file, "utf8").split("\n").slice(0, -1) : [];
@@ -140,19 +140,19 @@ export class Sandbox {
     writeFileSync(join(this.#record, "machines"), lines.map((line) => `${line}\n`).join(""));
   }
 
-  /** What came to `az` on its standard input. */
+  /** The standard input that `az` received. */
   get azInput(): string {
     return readFileSync(join(this.#record, "az-input"), "utf8");
   }
 
   async until(condition: () => boolean): Promise<void> {
     for (let tries = 0; !condition(); tries += 1) {
-      if (tries > 500) throw new Error("nothing happened for 10 seconds");
+      if (tries > 3000) throw new Error("nothing happened for 60 seconds");
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
   }
 
-  /** AKS Engine wrote its output and is at work on the Hub. */
+  /** True once AKS Engine has written its output and started to change the Hub. */
   get engineIsBusy(): boolean {
     return existsSync(join(this.#record, "busy"));
   }
@@ -164,17 +164,17 @@ export class Sandbox {
     return pid;
   }
 
-  /** Ends the stand-in as the kernel does when memory is short; nothing when it ended by itself, and its number is another's. */
+  /** Kills the fake AKS Engine, like the OOM killer. Does nothing if it has exited or its PID was reused. */
   killEngine(): void {
     const pid = this.enginePid();
     try {
       if (readFileSync(`/proc/${pid}/environ`, "utf8").includes(this.#record)) process.kill(pid, "SIGKILL");
     } catch {
-      // It ended by itself.
+      // The process has already exited.
     }
   }
 
-  /** Files whose content has the text, of all that is on disk or in memory. */
+  /** Returns the files that contain the text. Searches the disk and tmpfs folders by default. */
   filesWith(text: string, folders: readonly string[] = [this.memory, this.state]): string[] {
     return folders
       .filter((folder) => existsSync(folder))
@@ -201,7 +201,7 @@ export class Sandbox {
       try {
         process.kill(-pid, "SIGKILL");
       } catch {
-        // It ended by itself.
+        // The process has already exited.
       }
     }
     if (this.engineIsBusy) this.killEngine();

@@ -4,15 +4,15 @@ import { expect } from "vitest";
 import { textOf } from "./fleets.ts";
 import { CLIENT_SECRET, PRIVATE_KEY, Sandbox, ids } from "./sandbox.ts";
 
-/** The scripts' tests work on one site of one example; a shell takes a while, so what all need is made once. */
+/** The script tests all use one site of one example. They share their setup, because running the scripts is slow. */
 export const fleetText = textOf("ratings-azure-stack-hub");
 export const STATE = "ratings-hubs/seattle";
 
-/** Where the output is while a command runs. */
+/** Returns the folder that holds AKS Engine's output while a command runs. */
 export const outputIn = (sandbox: Sandbox): string =>
   join(sandbox.memory, `holdfast-aks-engine-${process.getuid?.() ?? 0}-ratings-hubs-seattle/_output/ratings`);
 
-/** Has a generation been stored, and noted? A command that is killed in between leaves it to people to compare the two. */
+/** True if a generation was both stored and recorded. If a command is killed between these steps, an operator must compare the two. */
 export function hasStored(sandbox: Sandbox): boolean {
   const note = join(outputIn(sandbox), "../../generation");
   return existsSync(note) && readFileSync(note, "utf8") === "1\n";
@@ -27,7 +27,7 @@ export const place = ["--location", "seattle", "--resource-group", "ratings-seat
 
 let stored: Promise<Sandbox> | undefined;
 
-/** The sandbox as it is when the cluster was built. */
+/** Puts the sandbox into the state after a successful deployment. */
 export async function deployed(sandbox: Sandbox): Promise<void> {
   stored ??= deployOnce();
   const first = await stored;

@@ -16,7 +16,7 @@ interface Document {
 /** Fields that Resource Manager itself reads, so the schema of a resource need not have them. */
 const ENVELOPE = { condition: true, dependsOn: true, scope: true, location: true, tags: true };
 
-/** `<type in small letters> <api version>` -> a validator that also refuses what the schema does not know. */
+/** Maps `<lowercase type> <api version>` to a validator that also rejects unknown fields. */
 export function resourceValidators(): ReadonlyMap<string, ValidateFunction> {
   const ajv = new Ajv({ strict: false, allErrors: true, validateFormats: false, logger: false });
   const documents = documentsIn("arm-schemas").filter(({ title }) => !title.startsWith("Template"));
@@ -29,7 +29,7 @@ export function resourceValidators(): ReadonlyMap<string, ValidateFunction> {
       const apiVersion = properties["apiVersion"]?.enum?.[0] ?? "";
       validators.set(
         `${type.toLowerCase()} ${apiVersion}`,
-        // Compiling all would take a while: on first use only.
+        // Compile lazily, because compiling all schemas is slow.
         lazily(() => ajv.compile({ $ref: `${id.replace(/#$/, "")}#/resourceDefinitions/${name}` })),
       );
     }
@@ -56,13 +56,13 @@ function documentsIn(folder: string): readonly Document[] {
     .map((name) => inOurLetters(referenceJson(join(folder, name)) as Document));
 }
 
-/** Resource Manager compares the names of types without case, and one schema has its own in small letters. */
+/** Normalizes a type name that one schema has in lowercase. Resource Manager ignores the case of type names. */
 function inOurLetters(document: Document): Document {
   const text = JSON.stringify(document).replaceAll("Network/trafficmanagerprofiles", "Network/trafficManagerProfiles");
   return JSON.parse(text) as Document;
 }
 
-/** They are draft 4, of whose differences to what Ajv reads they use one: `id`. `exclusiveMinimum` stands in none. */
+/** The schemas use draft 4. The only difference that matters for Ajv is `id`, because none uses `exclusiveMinimum`. */
 function closedDocument(document: Document): Schema {
   if (JSON.stringify(document).includes('"exclusiveMinimum"')) throw new Error("draft 4's exclusiveMinimum is a flag");
   const { definitions = {}, resourceDefinitions = {}, id } = document;
@@ -87,7 +87,7 @@ function closedSchema(schema: unknown): unknown {
   return isObject && !isOpen(schema) ? { ...members, additionalProperties: false } : members;
 }
 
-/** Extensions have each their own settings; the generic one's are open, and it leaves out half of the fields. */
+/** VM extensions must allow unknown fields: each has its own settings, and the generic schema is incomplete. */
 function isOpen(schema: object): boolean {
   const { properties } = schema as { readonly properties: Schema };
   return "publisher" in properties && "typeHandlerVersion" in properties;

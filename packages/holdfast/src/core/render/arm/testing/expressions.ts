@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 
 /**
- * Resource Manager's template expressions, read and evaluated far enough to see what a template means: names, ids, and what refers to
- * what. A syntax error, an unknown function or a name that is not declared throws.
+ * Evaluates enough of Resource Manager's template expressions to resolve names, IDs and references. Throws on syntax
+ * errors, unknown functions and undeclared names.
  * https://learn.microsoft.com/azure/azure-resource-manager/templates/template-expressions
  */
 export interface Scope {
@@ -18,7 +18,7 @@ export interface Scope {
 
 export const SUBSCRIPTION = "/subscriptions/00000000-0000-0000-0000-000000000001";
 
-/** Every text of the value that is an expression is replaced by what it gives. */
+/** Recursively replaces each expression in the value with its result. */
 export function evaluate(value: unknown, scope: Scope): unknown {
   if (typeof value === "string") return evaluateText(value, scope);
   if (Array.isArray(value)) return value.map((item) => evaluate(item, scope));
@@ -30,14 +30,14 @@ export function evaluate(value: unknown, scope: Scope): unknown {
 function evaluateText(text: string, scope: Scope): unknown {
   if (!text.startsWith("[")) return text;
   if (text.startsWith("[[")) return text.slice(1);
-  if (!text.endsWith("]")) throw new Error(`no end of the expression: ${text}`);
+  if (!text.endsWith("]")) throw new Error(`unterminated expression: ${text}`);
   const reader = new Reader(text.slice(1, -1), scope);
   const result = reader.expression();
   reader.end();
   return unknowns.has(result as object) ? String(result) : result;
 }
 
-/** What only Azure knows: any property of it is a text that says where it comes from. */
+/** Returns a placeholder for a value that is only known at deployment. Its properties convert to strings that name their source. */
 function unknown(from: string): unknown {
   const asText = (key: string | symbol) => key === "toString" || key === Symbol.toPrimitive;
   const value = new Proxy(
@@ -129,7 +129,7 @@ class Reader {
 
 function property(value: unknown, key: string | number): unknown {
   const member = (value as Record<string | number, unknown>)[key];
-  if (member === undefined) throw new Error(`nothing has a property ${key} here`);
+  if (member === undefined) throw new Error(`unknown property ${key}`);
   return member;
 }
 
@@ -146,9 +146,9 @@ const functions: Readonly<Record<string, Function>> = {
     used.references.add(text(id));
     return unknown(`reference(${text(id)})`);
   },
-  // Both sides are read, as a mistake on either is one.
+  // Both branches are evaluated, to detect errors in either.
   if: (_scope, condition, yes, no) => {
-    if (typeof condition !== "boolean") throw new Error("a condition is true or false");
+    if (typeof condition !== "boolean") throw new Error("the condition must be a boolean");
     return condition ? yes : no;
   },
   empty: (_scope, value) => value === "",
@@ -171,14 +171,15 @@ function declared(values: Readonly<Record<string, unknown>>, name: string, used:
 
 function text(value: unknown): string {
   if (unknowns.has(value as object)) return String(value);
-  if (typeof value !== "string" && typeof value !== "number") throw new Error(`no text: ${JSON.stringify(value)}`);
+  if (typeof value !== "string" && typeof value !== "number")
+    throw new Error(`expected a string or number: ${JSON.stringify(value)}`);
   return String(value);
 }
 
 /** `resourceId([subscription,] [group,] type, name for each part of the type...)`. */
 function resourceId(resourceGroup: string, values: readonly string[]): string {
   const at = values.findIndex((value) => /^Microsoft\.[A-Za-z]+\//.test(value));
-  if (at < 0) throw new Error("resourceId names no type");
+  if (at < 0) throw new Error("resourceId has no resource type");
   const [provider, ...types] = values[at]?.split("/") ?? [];
   const names = values.slice(at + 1);
   if (names.length !== types.length)

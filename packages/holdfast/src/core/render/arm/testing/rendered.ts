@@ -24,16 +24,16 @@ export function contentOf(fleet: Fleet, path: string): string {
   return file.content;
 }
 
-// Rendered data as Resource Manager would see it: a test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// Rendered JSON is untyped, because a test that reads a missing field fails anyway.
+// oxlint-disable-next-line typescript/no-explicit-any
 export type Data = any;
 
 export interface ReadTemplate {
   readonly path: string;
-  /** As written. */
+  /** The template before evaluation. */
   readonly template: TemplateDocument;
   readonly values: ParametersDocument;
-  /** With every expression evaluated, as if deployed with what the parameters file gives. */
+  /** The template with all expressions evaluated, using the parameters file. */
   readonly deployed: { readonly resources: readonly Data[]; readonly outputs: Data };
   readonly used: Scope["used"];
 }
@@ -84,7 +84,7 @@ function readTemplate(path: string, template: TemplateDocument, values: Paramete
   return { path, template, values, deployed: deployed as ReadTemplate["deployed"], used };
 }
 
-/** The id that a resource of the template has once it is deployed. */
+/** Returns the ID of a template resource after deployment. */
 export function idOfResource({ type, name }: Data): string {
   const names = (name as string).split("/");
   const [provider, ...types] = (type as string).split("/");
@@ -97,7 +97,7 @@ interface Policy {
   readonly permissions: { readonly secrets: readonly string[] };
 }
 
-/** Who may do what with the secrets of a vault. */
+/** Returns each principal's permissions for the secrets of a vault. */
 export function policiesOf(vault: Data): Readonly<Record<string, readonly string[]>> {
   const { accessPolicies } = (vault as { readonly properties: { readonly accessPolicies: readonly Policy[] } })
     .properties;

@@ -3,7 +3,7 @@ import { exampleFleet } from "./rendered.ts";
 
 const CONNECTED = "connectivity: connected";
 
-/** Fleets that use what the examples do not. */
+/** Fleets that cover features which the examples don't use. */
 export const variants = {
   "older profile": () =>
     exampleFleet("ratings-azure-stack-hub", [
@@ -16,7 +16,7 @@ export const variants = {
         `portal.orlando.azurestack.contoso.com\n      identity: azure-ad\n      apiProfile: 2019-03-01-hybrid\n      ${CONNECTED}`,
       ],
     ]),
-  /** No network was there before, and no size of gateway that takes a policy; one link goes over the Internet, by a proxy. */
+  /** Has no existing network, a gateway size without policy support, and one Internet link through a proxy. */
   "own network": () =>
     exampleFleet("ratings-azure-stack-hub", [
       ["      existing: { resourceGroup: ratings-seattle-k8s, virtualNetwork: ratings-seattle }\n", ""],

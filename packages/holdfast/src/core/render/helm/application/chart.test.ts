@@ -13,7 +13,7 @@ import { evaluateTemplate } from "../../testing/go-template.ts";
 import { helmFamily } from "../index.ts";
 
 // Values and manifests as a reader of YAML sees them: a test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 const contentOf = (fleet: Fleet, path: string): string => {

@@ -1,7 +1,7 @@
 import type { Fleet } from "../../../spec/index.ts";
 import { hasMigrations, imageValues, reachesStore } from "./values.ts";
 
-/** JSON Schema of the chart's values, with which Helm rejects misspelt or missing values before it changes a cluster. */
+/** JSON Schema for the chart's values. Helm uses it to reject misspelt or missing values before changing a cluster. */
 export function valuesSchema({ application, traffic, ...fleet }: Fleet): unknown {
   const components = application.components.map((component): [string, unknown] => {
     const image = imageValues(component.image);
@@ -13,7 +13,7 @@ export function valuesSchema({ application, traffic, ...fleet }: Fleet): unknown
           repository: text("Registry and repository."),
           ...(image.tag === undefined
             ? {}
-            : { tag: { ...text("A tag that never changes."), pattern: "^[A-Za-z0-9_][A-Za-z0-9._-]{0,127}$" } }),
+            : { tag: { ...text("An immutable tag."), pattern: "^[A-Za-z0-9_][A-Za-z0-9._-]{0,127}$" } }),
           ...(image.digest === undefined
             ? {}
             : { digest: { ...text("Digest of the image."), pattern: "^sha256:[0-9a-f]{64}$" } }),
@@ -94,8 +94,7 @@ export function valuesSchema({ application, traffic, ...fleet }: Fleet): unknown
         ? {
             migrate: {
               type: "boolean",
-              description:
-                "Run the migrations before new pods start. Enable this at one site only, that of the primary.",
+              description: "Run the migrations before new pods start. Enable this only at the primary's site.",
             },
           }
         : {}),

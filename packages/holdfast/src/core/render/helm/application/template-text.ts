@@ -12,7 +12,7 @@ export function scalarOf(expression: string): string {
   return `${MARK}v${expression}${MARK}`;
 }
 
-/** A map or list from the values, with the indentation of its place. */
+/** Placeholder for a map or list from the values, indented to fit. */
 export function blockOf(expression: string): string {
   return `${MARK}b${expression}${MARK}`;
 }

@@ -62,13 +62,16 @@ function annotated({ metadata, ...manifest }: Manifest): Manifest {
   return { ...manifest, metadata: { ...metadata, annotations: metadata.annotations ?? {} } };
 }
 
-/** Before the first installation, there are no Secrets and network policies: https://helm.sh/docs/topics/charts_hooks/ */
+/**
+ * Uses post-install instead of pre-install, because Secrets and network policies don't exist earlier:
+ * https://helm.sh/docs/topics/charts_hooks/
+ */
 function asHook({ metadata, ...manifest }: Manifest): Manifest {
   const hook = { "helm.sh/hook": "post-install,pre-upgrade", "helm.sh/hook-delete-policy": "before-hook-creation" };
   return { ...manifest, metadata: { ...metadata, annotations: { ...metadata.annotations, ...hook } } };
 }
 
-/** The chart is the same at every site, but these objects aren't. */
+/** Returns the template condition for objects that exist only at some sites. */
 function conditionOf({ kind, metadata }: Manifest): string | undefined {
   if (kind === "Job") return ".Values.migrate";
   return kind === "CronJob" ? `has ${JSON.stringify(metadata.name)} $component.cronJobs` : undefined;
@@ -212,7 +215,7 @@ function changesOfIngress({ traffic }: Fleet, { spec }: Manifest): readonly (rea
   ];
 }
 
-/** Has a tag, a digest, or both, as in the fleet file. */
+/** Builds the image reference with a tag, a digest or both, as in the fleet file. */
 function imageExpression(image: string): string {
   const { tag, digest } = imageValues(image);
   const format = `%s${tag === undefined ? "" : ":%s"}${digest === undefined ? "" : "@%s"}`;
@@ -220,7 +223,7 @@ function imageExpression(image: string): string {
   return `printf "${format}" ${parts.map((part) => `$component.image.${part}`).join(" ")} | quote`;
 }
 
-/** Fails if the place doesn't exist, so that a changed manifest is noticed when rendering. */
+/** Throws if the path doesn't exist, so that manifest changes are caught during rendering. */
 function replaceAt(data: unknown, [key, ...rest]: Path, value: string): unknown {
   if (key === undefined) return value;
   assert(typeof data === "object" && data !== null && key in data, `the manifest has ${String(key)}`);

@@ -38,7 +38,7 @@ interface ApplicationValues {
   readonly site?: string;
   readonly host?: string;
   readonly tls?: { readonly secretName: string; readonly issuer?: string };
-  /** Whether an upgrade runs the migrations first. Only for one site. */
+  /** Whether an upgrade runs the migrations first. Set at one site only. */
   readonly migrate?: boolean;
   readonly components?: Readonly<Record<string, ComponentValues>>;
 }
@@ -115,7 +115,7 @@ export function siteValues(context: SiteContext): ApplicationValues {
 
 const SITE = "${site}";
 
-/** Sorted by name; undefined if empty. */
+/** Returns the configuration sorted by name, or undefined if it is empty. */
 function configurationOf(component: Component, change: (value: string) => string | undefined) {
   const entries = Object.entries(component.configuration).flatMap(([key, value]): [string, string][] => {
     const changed = change(value);

@@ -29,7 +29,7 @@ export function publishedName({ host, path, tag }: PublishedImage): string {
   return `${host}/${path}:${tag}`;
 }
 
-/** A site with a list of destinations can reach only those. A disconnected Hub can reach none. */
+/** A site with an egress allowlist can reach only the listed hosts. A disconnected Hub can reach none. */
 export function reaches({ platform, network }: Member, purpose: "images" | "charts", host: string): boolean {
   if (platform.kind === "azure-stack-hub" && platform.connectivity === "disconnected") return false;
   const { allowed, destinations } = network.egress;

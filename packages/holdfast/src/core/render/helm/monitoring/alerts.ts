@@ -56,7 +56,7 @@ export function alertsOf({ stores, traffic }: Fleet): readonly Alert[] {
       above: 10,
       forMinutes: 5,
       severity: "warning",
-      summary: "Some probes of a site fail. It may be slow",
+      summary: "Some probes of a site are failing. It may be slow",
     },
     ...(hasPostgresql ? POSTGRESQL : []),
     ...(traffic.provider === "holdfast-dns" ? [DNS] : []),
@@ -173,7 +173,7 @@ export function promql({ metric, where = {}, by, value, above }: Alert): string 
   }
 }
 
-/** Based on metrics of the programs that take holdfast's own backups. */
+/** Alerts on the metrics of holdfast's backup pods. */
 function backupAlerts(fleet: Fleet) {
   const labels = { severity: "warning", fleet: fleet.name };
   return [
@@ -189,7 +189,7 @@ function backupAlerts(fleet: Fleet) {
       expr: "max by (store, target) (holdfast_backup_failing) > 0",
       for: "30m",
       labels,
-      annotations: { summary: "Backups of a store fail. `holdfast backups` shows why" },
+      annotations: { summary: "Backups of a store are failing. `holdfast backups` shows why" },
     },
     {
       alert: "HoldfastBackupSilent",
@@ -205,7 +205,7 @@ function backupAlerts(fleet: Fleet) {
       expr: `time() - max by (store) (holdfast_backup_rehearsed_seconds) > ${rehearsalAgeSecondsMax(fleet)}`,
       for: "60m",
       labels,
-      annotations: { summary: "The last test restore of a store is too long ago" },
+      annotations: { summary: "A store's test restore is overdue" },
     },
     {
       alert: "HoldfastRestoreFailed",
@@ -232,7 +232,7 @@ function restoreNotRehearsed(fleet: Fleet) {
   };
 }
 
-/** A test restore is overdue one day after the longest interval of the fleet's schedules, but not within eight days. */
+/** A test restore is overdue one day after the longest scheduled interval, with a minimum of eight days. */
 function rehearsalAgeSecondsMax({ backups }: Fleet): number {
   const gapsMs = backups.map(({ rehearsal }) => (rehearsal === undefined ? 0 : (longestGapMs(rehearsal) ?? 0)));
   return (Math.max(7 * DAY_MS, ...gapsMs) + DAY_MS) / 1000;

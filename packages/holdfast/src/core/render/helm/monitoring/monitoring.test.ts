@@ -67,7 +67,7 @@ describe("rules of Azure Monitor", () => {
 });
 
 // What a reader of YAML sees; a test that reads a field that is not there fails by itself.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 /** The statements of the rendered collector, run as it runs them: its RE2 expressions are ones that JavaScript has, too. */

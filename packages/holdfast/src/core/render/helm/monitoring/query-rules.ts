@@ -30,7 +30,7 @@ export function queryRules(fleet: Fleet): readonly QueryRule[] {
   ];
 }
 
-/** All sites send to the same place; `observer` distinguishes them. */
+/** All sites send to one workspace. The `observer` label identifies the sender. */
 function ruleOf(alert: Alert): QueryRule {
   const { name, severity, summary, by, forMinutes } = alert;
   return {

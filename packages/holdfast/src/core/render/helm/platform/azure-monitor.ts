@@ -89,7 +89,7 @@ function common({ fleet, image }: PlatformContext) {
       },
     ],
     resources: { requests: { cpu: "100m", memory: "128Mi" }, limits: { memory: "512Mi" } },
-    // Receives no data from others, so it opens no ports.
+    // The collector accepts no incoming data, so disable its ports.
     ports: Object.fromEntries(
       ["otlp", "otlp-http", "jaeger-compact", "jaeger-thrift", "jaeger-grpc", "zipkin"].map((port) => [
         port,
@@ -111,7 +111,7 @@ function config({ fleet, member }: PlatformContext, scraped: readonly string[]) 
   const processors = ["memory_limiter", "transform/scrub", "filter/unreadable", "resource/site", "batch"];
   return {
     processors: {
-      // Drops log entries that aren't text, because they were not searched for personal data.
+      // Drop log entries that aren't text, because they haven't been scrubbed of personal data.
       "filter/unreadable": { error_mode: "propagate", logs: { log_record: ["not IsString(body)"] } },
       // An error stops the pipeline, so that unprocessed data isn't sent.
       "transform/scrub": {

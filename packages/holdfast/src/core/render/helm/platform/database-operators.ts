@@ -5,7 +5,7 @@ import { pulledWith, registryAndTag, repositoryAndTag } from "./platform-chart.t
 /**
  * For stores run by operators with the files of `databases/`, instead of those of `kubernetes/`. CloudNativePG chart 0.28.2 is operator 1.29.1;
  * plugin chart 0.4.0 is v0.10.0 (charts/plugin-barman-cloud/Chart.yaml in cloudnative-pg/charts). Percona's charts have the operator's version,
- * which supports an arbiter at a third place since 1.23.0.
+ * which supports an arbiter at a third site since 1.23.0.
  */
 export const cloudnativePg: PlatformChart = {
   release: "cloudnative-pg",

@@ -41,7 +41,7 @@ export const ingressNginx: PlatformChart = {
   }),
 };
 
-/** Removes the chart's digest, which belongs to the tag in its original registry and would have priority. */
+/** Removes the chart's digest, which belongs to the tag in its original registry and would take precedence. */
 function imageOf({ image }: PlatformContext, name: string) {
   const { registry, path, tag } = image(name);
   return { registry, image: path, tag, digest: "" };

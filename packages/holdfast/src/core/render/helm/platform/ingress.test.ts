@@ -6,7 +6,7 @@ import { renderSite } from "../../kubernetes/index.ts";
 import { allFiles, fleetNamed } from "../../testing/examples.ts";
 import { addonsAt, helmFamily, ingressDeployment } from "../index.ts";
 
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Data = any;
 
 const RELEASES: Readonly<Record<IngressController, string>> = {

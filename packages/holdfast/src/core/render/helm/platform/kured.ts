@@ -48,7 +48,7 @@ export const kured: PlatformChart = {
               endTime: clockTime(times.endMinute),
               timeZone: times.timeZone,
             }),
-        // Often enough for a short window.
+        // Check often enough not to miss a short window.
         period: "10m",
         concurrency: 1,
         // If a disruption budget blocks a drain, the node is released and tried again later.

@@ -22,12 +22,12 @@ export interface PlatformContext {
   readonly image: (name: string) => ImageSource;
 }
 
-/** A chart that clusters need below the application. */
+/** A chart for a cluster add-on. */
 export interface PlatformChart {
   /** Name of the release and of the folder. */
   readonly release: string;
   readonly namespace: string;
-  /** Description in one line. */
+  /** One-line description. */
   readonly what: string;
   /** Returns the chart for this cluster; undefined for none. */
   readonly pinAt: (fleet: Fleet, member: Member) => ChartPin | undefined;
@@ -40,7 +40,7 @@ export interface PlatformChart {
   readonly fleetValues?: (fleet: Fleet) => Readonly<Record<string, unknown>>;
 }
 
-/** In the format of most charts. */
+/** Returns the pull secrets in the format that most charts use. */
 export function pullSecretNames({ registry }: Fleet): readonly { readonly name: string }[] {
   return registry.pullSecret === undefined ? [] : [{ name: registry.pullSecret }];
 }

@@ -16,7 +16,7 @@ interface Installed {
   readonly context: PlatformContext;
 }
 
-/** Values for the charts that a cluster needs below the application, with paths in the site's folder. */
+/** Renders the values of a cluster's add-on charts. Paths are relative to the site's folder. */
 export function platformFiles(fleet: Fleet, member: Member): readonly RenderedFile[] {
   const installed = installedAt(fleet, member);
   if (installed.length === 0) return [];

@@ -7,12 +7,12 @@ import { dashboard } from "../monitoring/dashboard.ts";
 import type { PlatformChart, PlatformContext } from "./platform-chart.ts";
 import { pullSecretNames, registryAndTag } from "./platform-chart.ts";
 
-/** Referred to by the script and the README. The user provides its content. */
+/** Secret with Alertmanager's configuration, provided by the user. */
 const ALERTMANAGER_SECRET = "holdfast-alertmanager";
 const GRAFANA_SECRET = "holdfast-grafana";
 
 /**
- * Metrics, alerts and dashboards within the site, with one Prometheus per site, so that there is no central one to lose (R29, R30, R45). Logs stay
+ * Metrics, alerts and dashboards within the site, with one Prometheus per site, to avoid a single point of failure (R29, R30, R45). Logs stay
  * in the cluster. Releases show chart 77.11.1 with operator v0.85.0; keys: charts/kube-prometheus-stack/values.yaml in
  * prometheus-community/helm-charts.
  */
@@ -53,7 +53,7 @@ export const prometheusStack: PlatformChart = {
   values,
 };
 
-/** Alerts. */
+/** Chart values with the alert rules. */
 export function prometheusValues(fleet: Fleet) {
   return { additionalPrometheusRulesMap: { holdfast: { groups: prometheusGroups(fleet) } } };
 }
@@ -108,7 +108,16 @@ function values({ fleet, image }: PlatformContext) {
           name: backupNames(store.name).workload,
           namespaceSelector: { matchNames: [fleet.application.namespace] },
           selector: { matchLabels: selectorOf({ fleet: fleet.name, name: backupNames(store.name).workload }) },
-          endpoints: [{ port: "backups", path: "/metrics", interval: "30s" }],
+          // The store's CA is in a Secret of another namespace, which a ServiceMonitor can't refer to. A scrape sends no credentials.
+          endpoints: [
+            {
+              port: "backups",
+              path: "/metrics",
+              interval: "30s",
+              scheme: "https",
+              tlsConfig: { insecureSkipVerify: true },
+            },
+          ],
         })),
       ],
     },

@@ -5,7 +5,7 @@ import { pullSecretNames, registryAndTag } from "./platform-chart.ts";
 
 /**
  * Traefik, as an alternative to NGINX (R14, R34: "or another suitable ingress controller"). Chart 41.5.0 is for v3.7.13; keys: traefik/values.yaml
- * in traefik/traefik-helm-chart. Since version 40, `service.spec` contains all of the Service, and redirections are under `ports.web.http`.
+ * in traefik/traefik-helm-chart. Since version 40, `service.spec` contains the whole Service spec, and redirections are under `ports.web.http`.
  */
 export const traefik: PlatformChart = {
   release: "traefik",
@@ -56,7 +56,7 @@ export const traefik: PlatformChart = {
     }),
 };
 
-/** The other controllers do this by default with TLS. */
+/** Redirects HTTP to HTTPS, which the other controllers do by default. */
 const REDIRECTED = {
   http: { redirections: { entryPoint: { to: "websecure", scheme: "https", permanent: true } } },
 };

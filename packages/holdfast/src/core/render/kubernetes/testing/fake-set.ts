@@ -1,8 +1,8 @@
 // A property test calls these checks very often, and `expect` is slow.
 import assert from "node:assert/strict";
 
-// What MongoDB's commands take and give, and rendered data as a reader of YAML sees them.
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// Untyped MongoDB commands, their replies, and parsed YAML.
+// oxlint-disable-next-line typescript/no-explicit-any
 export type Data = any;
 
 export interface Member {
@@ -15,20 +15,20 @@ export interface Member {
 const failure = (message: string, code?: number): Error => Object.assign(new Error(message), { code });
 
 /**
- * Servers of one set that answer the commands that the script sends, and refuse what MongoDB refuses: a second beginning, a change of
- * two votes at once, more than seven votes, an old version, a change without the primary in it, a new role for a member.
+ * A fake replica set for the script's commands. Like MongoDB, it rejects a second initiation, changing two votes at
+ * once, more than seven votes, a stale version, removing the primary, and changing a member's role.
  */
 export class FakeSet {
   config: Data;
   readonly reachable: Set<string>;
-  /** Members by host; a new one first copies the data. */
+  /** Member states by host. A new member starts with an initial sync. */
   readonly states = new Map<string, string>();
   readonly users = new Map<string, Data>();
   writeConcern: Data;
   readonly writes: string[] = [];
   readonly configs: Data[] = [];
   openConnections = 0;
-  /** What the script did that MongoDB refuses. The script tries again whatever fails, so a failed expectation would be lost. */
+  /** Records rejected operations. A failed assertion would go unnoticed, because the script catches errors and retries. */
   readonly refused: unknown[] = [];
 
   constructor(hosts: readonly string[]) {
@@ -115,7 +115,7 @@ export class FakeSet {
         this.writes.push(name);
         return { ok: 1 };
       default:
-        throw new Error(`no command ${String(name)}`);
+        throw new Error(`unknown command ${String(name)}`);
     }
   }
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Deploys the fleet file to this site. You can run it again.
 # With the argument first-deploy it doesn't wait until the site is healthy, because stores need the votes of all sites first.
-# Environment: DEPLOYER_KUBECONFIG, the content of the deployer's kubeconfig; HOLDFAST_FLEET_FILE and HOLDFAST_PACKAGE, as check.sh has them;
-# HOLDFAST_OPERATED_STORES, as databases.sh has it.
+# Environment: DEPLOYER_KUBECONFIG, the content of the deployer's kubeconfig; HOLDFAST_FLEET_FILE and HOLDFAST_PACKAGE, as in check.sh;
+# HOLDFAST_OPERATED_STORES, as in databases.sh.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
 SITE=''

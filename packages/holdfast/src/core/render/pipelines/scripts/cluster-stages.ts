@@ -42,7 +42,7 @@ export function platformScript(fleet: Fleet, member: Member): string {
   );
 }
 
-/** Whether the application's namespace exists at the member; at the witness only for an arbiter. */
+/** Whether the member has the application's namespace. The witness has it only if it runs an arbiter. */
 function hasApplication(fleet: Fleet, { name, role }: Member): boolean {
   return role === "site" || storesAt(fleet, name).length > 0;
 }

@@ -56,7 +56,7 @@ export function databasesScript(fleet: Fleet, member: Member): string | undefine
   return shellScript(databases, values, { kubeconfig, operated: operatedStores(fleet) });
 }
 
-/** Change to the fleet file before a lost site can return as a standby. */
+/** Describes the fleet file change that lets a lost site rejoin as a standby. */
 function movedTo({ store }: OperatedStore): string {
   return store.engine === "postgresql"
     ? "change the fleet file so that a site that still has the data is first in sites"

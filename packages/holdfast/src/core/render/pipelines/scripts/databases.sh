@@ -106,10 +106,10 @@ deploy_store() { # deploy_store INDEX: certificates first, so that errors refer 
 }
 
 wait_for_store() { # wait_for_store INDEX
-  # The operator needs a few seconds to notice a change. Its status from before must not count.
+  # The operator needs a few seconds to notice a change. Wait to avoid reading a stale status.
   [ "$mode" = ready ] || sleep "${HEALTH_SETTLE:-30}"
   if [ "$mode" = first-deploy ] && [ -n "${POD_SELECTORS[$1]}" ]; then
-    # The set is configured when its main site is deployed. Until then its members can only be running.
+    # The set is configured when its main site is deployed. Until then its members run but aren't ready.
     for ((attempt = 1; attempt <= 60; attempt++)); do
       [ "$(in_namespace get pods --selector "${POD_SELECTORS[$1]}" --output name | wc -l)" -lt "${POD_COUNTS[$1]}" ] || break
       sleep 10

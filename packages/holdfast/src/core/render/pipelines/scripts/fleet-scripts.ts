@@ -19,7 +19,7 @@ export function pipelineTemplates(fleet: Fleet): readonly NamedTemplate[] {
   return azureTemplates(fleet).filter(({ name }) => name !== "key-vault");
 }
 
-/** Names of the variables, not secret, for the templates in public Azure. The pipeline sets them. */
+/** Non-secret pipeline variables for the public Azure templates. */
 export function azureVariables(fleet: Fleet): readonly string[] {
   const asked = pipelineTemplates(fleet).flatMap(({ template }) =>
     Object.values(template.parameters).flatMap(({ fromShell }) =>

@@ -2,8 +2,8 @@
 # verify.sh [logins]
 # Adds the logins to voters that did not exist when this site was deployed, then checks that the site serves users. With the argument logins, it skips the check.
 # If another site doesn't respond, it prints a warning and continues, because that site may be lost.
-# Environment: DEPLOYER_KUBECONFIG, the content of the deployer's kubeconfig; HOLDFAST_FLEET_FILE and HOLDFAST_PACKAGE, as check.sh has them;
-# HOLDFAST_OPERATED_STORES, as databases.sh has it.
+# Environment: DEPLOYER_KUBECONFIG, the content of the deployer's kubeconfig; HOLDFAST_FLEET_FILE and HOLDFAST_PACKAGE, as in check.sh;
+# HOLDFAST_OPERATED_STORES, as in databases.sh.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
 SITE=''

@@ -36,7 +36,7 @@ export function backups(facts: Facts): readonly Block[] {
     ...(byHand
       ? [
           text(
-            `**holdfast takes no backups of MongoDB.** Either run the store with an operator${chosen}, or schedule the commands below at the times above. \`holdfast check\` reports this (\`backup-taken\`) until the finding is suppressed with the program that takes them.`,
+            `**holdfast takes no backups of MongoDB.** Either run the store with an operator${chosen}, or schedule the commands below at the times above. \`holdfast check\` reports this (\`backup-taken\`) until you suppress the finding and name your backup tool.`,
             "Make sure that you get an alert if the job fails or doesn't run.",
           ),
         ]
@@ -55,7 +55,10 @@ function placesOf({ targets, external }: Backup): string {
   ].join(", ");
 }
 
-/** Returns where the backup is stored, and another site with the data to take it from: the last one, because the first normally has the primary. */
+/**
+ * Returns the site that stores the backup, and a different site to take it from. Prefers the last site as the source, because the
+ * first usually has the primary.
+ */
 function route({ fleet }: Facts, { targets }: Backup, sites: readonly string[]) {
   for (const target of targets) {
     const source = sites.findLast((site) => site !== target);
@@ -73,7 +76,7 @@ function keep({ keep: count, external }: Backup, target: string): string {
 function continuous({ name }: PostgresqlStore): readonly Block[] {
   return [
     text(
-      "Changes are archived within seconds, so you can restore the data of any time since the oldest backup. The first command shows these times, archives that are behind, and the last test restore. The second takes a backup now, for example before a risky change.",
+      "Changes are archived within seconds, so you can restore to any point in time since the oldest backup. The first command shows these times, archives that are behind, and the last test restore. The second takes a backup now, for example before a risky change.",
       `Keep a copy of the key \`age-identity\` of the Secret \`${backupNames(name).workload}\` outside the sites. If the clusters are lost, the backups can only be read with it, or with a key of \`access.stateRecipients\`.`,
     ),
     code("holdfast backups", `holdfast backup ${name}`),
@@ -95,7 +98,7 @@ function archive(facts: Facts, backup: Backup, store: MongodbStore): readonly Bl
   ];
 }
 
-/** A site that has both the data and its backups loses them together, which the reader must know. */
+/** Warns about sites that hold both the data and its backups, and would lose both at once. */
 export function keptBeside({ backups: plans, stores }: Fleet): readonly string[] {
   return plans.flatMap(({ store: name, targets, external }) => {
     const store = stores.find((each) => each.name === name);
@@ -107,7 +110,7 @@ export function keptBeside({ backups: plans, stores }: Fleet): readonly string[]
     return [
       `Backups of ${name} are never stored at the site where they are taken. But ${joined(both)} ${both.length === 1 ? "has" : "have"} the data, too, and would lose it together with the backups there. ${
         apart.length === 0
-          ? "To store backups at a place without the data, add a target under `backups[].external`."
+          ? "To store backups separately from the data, add a target under `backups[].external`."
           : `${joined(apart)} ${apart.length === 1 ? "has" : "have"} only backups.`
       }`,
     ];
@@ -124,6 +127,6 @@ export function besides(store: Store | undefined): string {
   const operated = "With an operator, use the store's `restore.yaml.example` in `rendered/databases`";
   if (store === undefined) return `${operated}.`;
   return store.engine === "postgresql"
-    ? `\`holdfast restore ${store.name} --to-time 2026-12-18T14:59:59Z\` starts a server with the data of that time. ${operated}.`
+    ? `\`holdfast restore ${store.name} --to-time 2026-12-18T14:59:59Z\` starts a server with the data as of that time. ${operated}.`
     : `${operated}. With holdfast's own members, restore the archive into a new, empty mongod: \`mongorestore --gzip --oplogReplay --archive=FILE\`.`;
 }

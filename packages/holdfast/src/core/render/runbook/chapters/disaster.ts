@@ -95,13 +95,13 @@ export function lost(facts: Facts): readonly Block[] {
       ),
       ...lookAtSets(facts),
       `Don't change the other sites: no upgrades, reboots or deployments that can wait.${facts.hasPipeline ? " Approve nothing in the pipeline." : ""}`,
-      "Inform the people under **Contacts**. Find out whether the cause is the site, its network, or a shared service.",
+      "Notify the people listed under **Contacts**. Find out whether the cause is the site, its network, or a shared service.",
       ...(hubs.length > 0
         ? [
             "If a whole Hub is lost, its operator first restores the Hub from its infrastructure backup, which contains no application data.",
           ]
         : []),
-      `If the site returns, it recovers automatically${mongodb.length > 0 ? ", but you have to restore votes that were removed" : ""}: ${postgresql.length > 0 ? "it stays fenced until it has caught up, then takes part again" : "its members catch up from the others and vote again"}.`,
+      `If the site returns, it recovers automatically${mongodb.length > 0 ? ", but you have to restore votes that were removed" : ""}: ${postgresql.length > 0 ? "it stays fenced until it has caught up, then rejoins" : "its members catch up from the others and vote again"}.`,
     ),
     ...(alone.length > 0
       ? [
@@ -179,11 +179,11 @@ export function witness({ fleet, postgresql, mongodb, hasPipeline }: Facts): rea
     chapter("The witness is lost"),
     text(
       `${name} votes but stores no data. Users aren't affected.`,
-      hasStores ? "But **if a site fails now, writes stop**, because the remaining votes are no majority." : "",
+      hasStores ? "But **if a site fails now, writes stop**, because the remaining votes are not a majority." : "",
     ),
     steps(
       step("Check that only the witness is lost.", "holdfast status holdfast.yaml"),
-      `Repair it, or create it at another place with the same name: change its address in the fleet file, render, ${hasPipeline ? "and run the pipeline for it" : "and follow **Deploy the fleet** for it, including the logins to voters"}.`,
+      `Repair it, or recreate it elsewhere with the same name: change its address in the fleet file, render, ${hasPipeline ? "and run the pipeline for it" : "and follow **Deploy the fleet** for it, including the logins to voters"}.`,
       ...(postgresql.length === 0
         ? []
         : ["A rebuilt voter has lost its state. The others detect that and add it again automatically."]),

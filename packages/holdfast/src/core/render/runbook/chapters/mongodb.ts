@@ -16,7 +16,7 @@ import {
 } from "../mongodb-set.ts";
 import type { AfterLoss } from "../mongodb-set.ts";
 
-/** Explains the requirements of the commands in these sections. */
+/** Prerequisites for the commands in these sections. */
 const RIGHTS =
   "These commands run in a member's pod, and connect as a member of the set. They need a kubectl context with permission for `exec`, such as an administrator's. If an operator runs the store, see `rendered/databases/README.md` for the names of its pods.";
 
@@ -82,7 +82,7 @@ export function electionRow({ fleet }: Facts, store: MongodbStore): readonly str
   return [`${shown(store.electionTimeoutMs)} and an election`, parts.join("; ")];
 }
 
-/** `holdfast status` covers only PostgreSQL stores, so MongoDB sets are asked directly. */
+/** `holdfast status` covers only PostgreSQL stores, so MongoDB sets are queried directly. */
 export function lookAtSets({ fleet, mongodb }: Facts): readonly Step[] {
   return mongodb.map((store) => {
     const members = placedMongodbMembers(fleet, store).filter(({ role }) => role === "data");
@@ -152,7 +152,7 @@ function untilBack({ name }: MongodbStore): string {
   return `Until you restore the votes (see **Recover the site**), the loss of another member may stop writes to ${name} again.`;
 }
 
-/** Same as the Job of a deployment, for use without a deployment. */
+/** Restores votes manually, as a deployment's Job would. */
 export function votesBack(facts: Facts, store: MongodbStore): readonly Step[] {
   const { fleet } = facts;
   return lossesOf(fleet, store)

@@ -23,7 +23,7 @@ export function scale(facts: Facts): readonly Block[] {
   return [
     chapter("Scale"),
     text(
-      "You can scale the replicas of the application, the nodes of a cluster, and the hardware, from fast to slow. Each site needs enough capacity for all users.",
+      "You can scale the replicas of the application, the nodes of a cluster, and the hardware (fastest first). Each site needs enough capacity for all users.",
     ),
     table(["component", "replicas at each site"], autoscaled),
     ...(facts.hasPipeline

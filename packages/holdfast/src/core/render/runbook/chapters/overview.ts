@@ -42,7 +42,7 @@ export function overview(facts: Facts): readonly Block[] {
         ({ name, platform }) =>
           `Operator of the Hub at ${name} (quotas, images, infrastructure backup): portal \`${platform.portalUrl}\``,
       ),
-      "Person who may approve a loss of data",
+      "Person who can approve data loss",
       ...fleet.access.groups.map(({ name, purpose }) => markdownText(`${name}: ${purpose}`)),
     ),
     chapter("Durations"),
@@ -69,7 +69,7 @@ function durations(facts: Facts): readonly (readonly string[])[] {
       `predicted: the time above, and the TTL of ${ttlSeconds} s`,
     ],
     [
-      "A returned site gets users again",
+      "A recovered site gets traffic again",
       shown(probe.rise * probe.intervalMs + ttlSeconds * 1000),
       `predicted: ${probe.rise} successful probes and the TTL, after it is ready`,
     ],
@@ -136,7 +136,7 @@ export function decisions(facts: Facts): readonly Block[] {
           "see **A site is lost**. Don't make other changes at the same time",
         ],
         [
-          "A site is down only as seen from some sites",
+          "Only some sites report a site as down",
           "a link is cut",
           "check the link first. A disconnected site recovers automatically",
         ],

@@ -62,7 +62,7 @@ export function standUp(facts: Facts): readonly Block[] {
             ),
           ]
         : standUpByHand(facts)),
-      ...inAzure.map((name) => `${name}: deploy phase 2 of its VPN, because the other gateways have addresses now.`),
+      ...inAzure.map((name) => `${name}: deploy phase 2 of its VPN, now that the other gateways have addresses.`),
       delegation(facts),
       step("Check the result.", "holdfast status holdfast.yaml"),
       "Test the failure of a site at a time of your choice, as described below. You can't rely on an untested failover.",
@@ -109,7 +109,7 @@ function vault({ fleet, hasPipeline }: Facts): readonly (Step | string)[] {
   }
 }
 
-/** Comes before everything that pulls images from the registry. */
+/** Fills the registry. Must run before any step that pulls images. */
 function registry({ fleet, hasPipeline }: Facts): readonly Step[] {
   const names = ownImages(fleet).map((image) => `\`${image}\``);
   return [

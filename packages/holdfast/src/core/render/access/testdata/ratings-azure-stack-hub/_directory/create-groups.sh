@@ -18,8 +18,8 @@ add_members() {
 
 say() { printf '%s\n' "$*" >&2; }
 refuse() { say "refused: $*"; exit 2; }
-command -v az > /dev/null || refuse "this machine has no az"
-# The az CLI knows the endpoints of its cloud.
+command -v az > /dev/null || refuse "az is not installed"
+# Read the Graph endpoint from the active az cloud.
 graph="$(az cloud show --query endpoints.microsoftGraphResourceId --output tsv)"
 graph="${graph%/}/v1.0"
 declare -A ids=()

@@ -9,7 +9,7 @@ values() {
   yours seattle--ratings-mongodb-tls--ca-crt 'certificate authority of the members'
   yours seattle--ratings-mongodb-tls--tls-combined-pem 'key and certificate of this site'\''s members in one file, for the name or address 10.100.1.101 (server and client authentication); all members must have the same O and OU, which identify them, and no other certificate may have these'
   yours fleet--azure-dns--client-secret 'lets cert-manager write to ratings.contoso.com'
-  yours fleet--azure-monitor--connection-string 'of the Application Insights that takes logs and metrics'
+  yours fleet--azure-monitor--connection-string 'connects to the Application Insights resource for logs and metrics'
   yours seattle--hub--client-id 'application ID of the service principal'
   yours seattle--hub--tenant-id 'directory of the service principal; adfs with AD FS'
   yours seattle--hub--subscription-id 'ID of the subscription ratings-seattle'

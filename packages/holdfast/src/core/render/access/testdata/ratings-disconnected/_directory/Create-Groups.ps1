@@ -5,7 +5,7 @@
 #Requires -Modules ActiveDirectory
 [CmdletBinding(SupportsShouldProcess)]
 param(
-    # Distinguished name of the organisational unit for the groups. Default: that of the domain.
+    # Distinguished name of the organisational unit for the groups. Default: the domain's default.
     [string] $Path
 )
 Set-StrictMode -Version Latest
@@ -32,7 +32,7 @@ foreach ($group in $groups) {
             SamAccountName = $group.SamAccountName
             Description    = $group.Description
             GroupCategory  = 'Security'
-            # A global group may be a member of another one of the same domain.
+            # A global group can be a member of another global group in the same domain.
             GroupScope     = 'Global'
         }
         if ($Path) { $settings.Path = $Path }

@@ -15,7 +15,7 @@ data:
     FOLDER=/settings
     BEGIN='# holdfast proxy begin'
     END='# holdfast proxy end'
-    put() { # put FILE TARGET: tells whether that changed anything
+    put() { # put FILE TARGET: succeeds if the target changed
       if cmp -s "$FOLDER/$1" "/host$2"; then return 1; fi
       mkdir -p "/host${2%/*}"
       cp "$FOLDER/$1" "/host$2.holdfast"
@@ -30,7 +30,7 @@ data:
     mv /host/etc/environment.holdfast /host/etc/environment
     if [ -n "$changed" ]; then
       chroot /host systemctl daemon-reload
-      # shellcheck disable=SC2086 # one word a unit
+      # shellcheck disable=SC2086 # split into unit names
       chroot /host systemctl restart $changed
     fi
   environment: |
@@ -76,7 +76,7 @@ spec:
         app.kubernetes.io/name: holdfast-node-proxy
         app.kubernetes.io/managed-by: holdfast
       annotations:
-        holdfast.dev/settings: "845b6e789e822d21"
+        holdfast.dev/settings: ee8662f6539481e9
     spec:
       automountServiceAccountToken: false
       priorityClassName: system-node-critical

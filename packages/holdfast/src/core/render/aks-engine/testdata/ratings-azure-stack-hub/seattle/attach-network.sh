@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Attaches the cluster's route table and network security group to the subnet of the nodes. AKS Engine does not do it in a network
-# that existed before, and without the routes pods on different nodes do not reach each other. You can run it again.
+# Attaches the cluster's route table and network security group to the nodes' subnet. AKS Engine skips this in an existing
+# network, and pods on different nodes can't reach each other without the routes. You can run it again.
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 # shellcheck source=common.sh
@@ -11,8 +11,8 @@ if [ -z "$SUBNET" ]; then
   exit 0
 fi
 
-# AKS Engine names both by the control plane's machines, with a number made of the DNS prefix. Its stored output says which, so
-# that what another cluster left in the resource group is not taken for this one's.
+# AKS Engine names both resources with the control-plane VM prefix, which is derived from the DNS prefix. Read it from the stored
+# output to avoid matching leftovers from another cluster in the resource group.
 ours() {
   local prefix=""
   if [ -e "$OUTPUT/azuredeploy.json" ]; then
@@ -21,16 +21,16 @@ ours() {
   if [[ "$prefix" =~ ^k8s-master-[0-9]+-$ ]]; then printf '%s\n' "$prefix"; else printf 'k8s-master-\n'; fi
 }
 
-the_only() { # the_only KIND SUFFIX: the id of the one that AKS Engine made for this cluster
+the_only() { # the_only KIND SUFFIX: prints the ID of the resource that AKS Engine created for this cluster
   local ids
   ids="$(az network "$1" list --resource-group "$RESOURCE_GROUP" \
     --query "[?starts_with(name,'$prefix') && ends_with(name,'$2')].id" --output tsv)"
   [ -n "$ids" ] || refuse "resource group $RESOURCE_GROUP has no $1 named $prefix*$2: build the cluster first"
-  [ "$(printf '%s\n' "$ids" | wc -l)" -eq 1 ] || refuse "resource group $RESOURCE_GROUP has more than one $1 of AKS Engine: ${ids//$'\n'/, }"
+  [ "$(printf '%s\n' "$ids" | wc -l)" -eq 1 ] || refuse "resource group $RESOURCE_GROUP has more than one $1 created by AKS Engine: ${ids//$'\n'/, }"
   printf '%s\n' "$ids"
 }
 
-attached() { # attached KEY: the id, or nothing
+attached() { # attached KEY: prints the attached resource's ID, if any
   az network vnet subnet show --resource-group "$VNET_RESOURCE_GROUP" --vnet-name "$VNET" --name "$SUBNET" \
     --query "$1.id" --output tsv
 }
@@ -38,14 +38,14 @@ attached() { # attached KEY: the id, or nothing
 attach() { # attach KEY FLAG ID
   local now
   now="$(attached "$1")"
-  # Resource Manager compares ids without case.
+  # Resource Manager IDs are case-insensitive.
   if [ "${now,,}" = "${3,,}" ]; then
     say "subnet $SUBNET already has $3"
     return 0
   fi
-  # AKS Engine gives its security group to every network card as well, so that one of the subnet's own may stay.
+  # AKS Engine also attaches its security group to each NIC, so the subnet can keep its own group.
   if [ -n "$now" ] && [ "$1" = networkSecurityGroup ]; then
-    say "subnet $SUBNET keeps $now. Make sure that it allows connections of users and operators"
+    say "subnet $SUBNET keeps $now. Make sure that it allows connections from users and operators"
     return 0
   fi
   [ -z "$now" ] || refuse "subnet $SUBNET already has $now. Copy its routes to $3, and detach it"
@@ -60,7 +60,7 @@ sign_in_az
 prefix="$(ours)"
 security_group="$(the_only nsg nsg)"
 attach networkSecurityGroup --network-security-group "$security_group"
-# The Azure network plugin gives pods addresses of the subnet: it needs no routes.
+# The Azure network plugin assigns pod addresses from the subnet, so it needs no routes.
 if [ "$NETWORK_PLUGIN" = kubenet ]; then
   routes="$(the_only route-table routetable)"
   attach routeTable --route-table "$routes"

@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# Sourced by the scripts beside it, which set "here". Rendered by holdfast. Don't edit.
+# Sourced by the scripts in this folder, which set "here". Rendered by holdfast. Don't edit.
 #
 # AKS Engine writes every private key of the cluster into its output folder, unencrypted, and needs that folder for each later
-# command. So a command opens it in memory (tmpfs) only, and what is kept on disk is encrypted with age:
-#   $STATE/state-000001.tar.age, state-000002.tar.age, ...   one a change, the last is valid, older ones are kept
-#   $STATE/progress                                          which command began or ended last; no secret in it
+# command. The scripts decrypt it only in memory (tmpfs). The copy on disk is encrypted with age:
+#   $STATE/state-000001.tar.age, state-000002.tar.age, ...   one per change; the latest is current, older ones are kept
+#   $STATE/progress                                          status of the last operation; contains no secrets
 # Exit codes: 0 done; 1 a tool failed; 2 refused, nothing was changed; 130 or 143 interrupted.
 
 umask 077
@@ -55,7 +55,7 @@ generation_file() { printf '%s/state-%06d.tar.age\n' "$STATE" "$1"; }
 
 output_digest() { (cd "$WORK/_output" && find . -type f -print0 | sort -z | xargs -0 sha256sum | sha256sum | cut -d ' ' -f 1); }
 
-# Standard input to FILE, encrypted: whole or not at all.
+# Encrypts standard input and writes it to FILE atomically.
 encrypt_into() { # encrypt_into FILE
   local recipient arguments=()
   for recipient in "${STATE_RECIPIENTS[@]}"; do arguments+=(--recipient "$recipient"); done
@@ -65,18 +65,18 @@ encrypt_into() { # encrypt_into FILE
 # Stores a folder of $WORK as FILE.
 store() { # store FOLDER FILE
   local partial="${2%/*}/.${2##*/}.partial"
-  # The pipe fails, and nothing is renamed, where tar fails.
+  # If tar fails, the pipeline fails and the file isn't renamed.
   tar -C "$WORK" -cf - "$1" | encrypt_into "$partial" && mv -f "$partial" "$2"
 }
 
-# Stores the output folder as the next generation, unless it is what was stored last.
+# Stores the output folder as a new generation if it has changed.
 seal() {
   local digest next
   [ -e "$MODEL" ] || return 0
   digest="$(output_digest)" || return 1
   [ "$digest" != "$sealed_digest" ] || return 0
   if ! jq -e . "$MODEL" > /dev/null 2>&1; then
-    say "warning: apimodel.json was cut off while $ENGINE wrote it: what was stored before stays valid"
+    say "warning: apimodel.json was cut off while $ENGINE was writing it: keeping the previously stored output"
     return 0
   fi
   next=$(($(newest_generation) + 1))
@@ -88,7 +88,7 @@ seal() {
 
 unseal() { # unseal GENERATION
   [ -n "${HOLDFAST_AGE_IDENTITY:-}" ] || refuse "set HOLDFAST_AGE_IDENTITY to the file with your age identity"
-  # Move it only when it is complete, because a part of it must never be stored again.
+  # Move the folder into place only when it is complete, so that partial output is never stored.
   mkdir "$WORK/opening"
   age --decrypt --identity "$HOLDFAST_AGE_IDENTITY" "$(generation_file "$1")" | tar -C "$WORK/opening" -xf - ||
     fail "could not open $(generation_file "$1")"
@@ -104,8 +104,8 @@ wipe() {
   rm -rf "$WORK"
 }
 
-# An earlier command was killed before it could store its output. Its output is newer than the stored one, unless another
-# command has stored something since.
+# Recovers the output of a command that was killed before storing it. That output is the latest, unless another command has stored
+# a generation since.
 adopt_leftovers() {
   local base=0
   if [ ! -O "$WORK" ] || [ -L "$WORK" ]; then refuse "$WORK belongs to another user"; fi
@@ -119,7 +119,7 @@ adopt_leftovers() {
   wipe
 }
 
-# AKS Engine inherits the lock: if a script is killed, no second one starts beside an engine that still runs.
+# AKS Engine inherits the lock, so if the script is killed, no other script can start until the engine exits.
 lock_state() {
   mkdir -p "$STATE"
   exec 9> "$STATE/lock"
@@ -196,7 +196,7 @@ check_progress() { # check_progress OPERATION TARGET
 
 finish() { record "$1" ended "$2"; }
 
-# What an operation changes at the Hub: the VMs, a line each. A rebuilt one has another id.
+# Lists the VMs on the Hub, one per line, to detect changes. A rebuilt VM has a new ID.
 hub_machines() {
   local exists
   exists="$(az group exists --name "$RESOURCE_GROUP" --output tsv)" || return 1
@@ -205,7 +205,8 @@ hub_machines() {
   az vm list --resource-group "$RESOURCE_GROUP" --query "[].[name, vmId, provisioningState]" --output tsv
 }
 
-# The Hub continues a deployment whose script was interrupted. AKS Engine names each by the resource group, with a number.
+# A deployment keeps running on the Hub after its script is interrupted. AKS Engine names deployments after the resource group,
+# with a numeric suffix.
 wait_for_hub() {
   local running
   running="$(az deployment group list --resource-group "$RESOURCE_GROUP" --output tsv \
@@ -215,7 +216,7 @@ wait_for_hub() {
   To stop it: az deployment group cancel --resource-group $RESOURCE_GROUP --name $running"
 }
 
-# Puts on record that an operation has begun. What was on record before is kept, for an operation that AKS Engine refuses.
+# Records the start of an operation. Saves the previous record in case AKS Engine rejects the operation.
 begin() { # begin OPERATION TARGET
   check_progress "$1" "$2"
   rm -f "$WORK/progress"
@@ -223,15 +224,15 @@ begin() { # begin OPERATION TARGET
   record "$1" begun "$2"
 }
 
-# For an operation that failed before it changed anything. Not after an earlier attempt that may have; of a first deployment the
-# beginning stays on record, too: there is no cluster for the other scripts.
+# Restores the previous progress record after an operation failed without changing anything. Doesn't apply to a retry, because an
+# earlier attempt may have made changes, or to a first deployment, because there is no cluster yet.
 take_back() {
   [ -e "$WORK/progress" ] || return 1
   cp -p "$WORK/progress" "$STATE/progress"
 }
 
-# Runs AKS Engine for an operation that changes machines. Where it fails and the Hub has what it had before, AKS Engine or the Hub
-# refused it. After an interruption that can't be known, for the Hub continues by itself.
+# Runs an AKS Engine operation that changes VMs. If it fails and the VMs are unchanged, it counts as rejected. That check doesn't
+# work after an interruption, because the deployment keeps running on the Hub.
 operate() { # operate OPERATION TARGET COMMAND ARGUMENTS...
   local operation="$1" target="$2" before after code=0
   shift 2
@@ -249,7 +250,7 @@ operate() { # operate OPERATION TARGET COMMAND ARGUMENTS...
   Fix the cause, then run $operation.sh again to continue."
 }
 
-# --- The right cluster ----------------------------------------------------------------------------------------------------
+# --- Cluster identity ----------------------------------------------------------------------------------------------------
 
 check_rendered_model() {
   local digest
@@ -277,7 +278,7 @@ open_cluster() {
 check_engine() {
   local found
   need "$ENGINE"
-  # Its builds call a release 0.85.0, v0.85.0 or release-v0.85.0.
+  # Depending on the build, the version is printed as 0.85.0, v0.85.0 or release-v0.85.0.
   found="$("$ENGINE" version | sed -n 's/^Version: \(release-\)\{0,1\}v\{0,1\}//p')"
   [ "$found" = "$ENGINE_VERSION" ] ||
     refuse "$ENGINE has version ${found:-unknown}, but the fleet file needs $ENGINE_VERSION: see install-engine.sh"
@@ -311,7 +312,7 @@ sign_in() {
   esac
 }
 
-# The az CLI on the Hub, with a configuration of its own that goes when the command ends.
+# Signs in to the Hub with a temporary az configuration that is deleted on exit.
 sign_in_az() {
   local tenant="${AZURE_TENANT_ID:-}"
   local as=(--service-principal --username "$CLIENT_ID" --output none)
@@ -320,7 +321,7 @@ sign_in_az() {
     [ "$IDENTITY_SYSTEM" = adfs ] || refuse "set AZURE_TENANT_ID to the directory of the service principal"
     tenant=adfs
   fi
-  # az comes with a list of authorities of its own; a Hub's certificates are often of an authority that only the system knows.
+  # az ships its own CA bundle, but a Hub's CA is often only in the system trust store.
   if [ -z "${REQUESTS_CA_BUNDLE:-}" ] && [ -r /etc/ssl/certs/ca-certificates.crt ]; then
     export REQUESTS_CA_BUNDLE=/etc/ssl/certs/ca-certificates.crt
   fi
@@ -329,7 +330,7 @@ sign_in_az() {
     --endpoint-sql-management https://notsupported --profile "$API_PROFILE" --output none
   az cloud set --name "$CLOUD_NAME" --output none
   if [ "$AUTH_METHOD" = client_secret ]; then
-    # az reads an argument that begins with @ from a file, @- from standard input: so no process has the secret in its arguments.
+    # @- makes az read the value from standard input, which keeps the secret out of the process list.
     printf '%s' "$client_secret" | az login "${as[@]}" --tenant "$tenant" --password @-
   else
     cat "$AZURE_CLIENT_PRIVATE_KEY_PATH" "$AZURE_CLIENT_CERTIFICATE_PATH" > "$WORK/tmp/login.pem"
@@ -344,11 +345,11 @@ sign_in_az() {
 
 # --- AKS Engine ---------------------------------------------------------------------------------------------------------------
 
-# AKS Engine works with one base image only, and the Hub's operator puts it into the marketplace.
+# Each AKS Engine release requires a specific base image, which the Hub's operator must add to the marketplace.
 check_base_image() {
   local found
   if [ -z "$BASE_IMAGE_VERSION" ]; then
-    say "$ENGINE $ENGINE_VERSION is newer than holdfast, which doesn't know its base image: $ENGINE looks for it itself"
+    say "$ENGINE $ENGINE_VERSION is newer than holdfast, which doesn't know its base image: skipping the image check"
     return 0
   fi
   found="$(az vm image list --location "$LOCATION" --publisher microsoft-aks --offer aks --all \
@@ -365,23 +366,23 @@ checkpoint() {
   local digest
   [ -e "$MODEL" ] || return 0
   digest="$(output_digest 2> /dev/null)" || return 0
-  # Only what did not change since the last look: it may be half written.
+  # Store the output only if it hasn't changed since the last poll. Otherwise it may be partly written.
   if [ "$digest" = "$seen_digest" ] && [ "$digest" != "$sealed_digest" ]; then
     seal || say "warning: could not store a checkpoint of the output"
   fi
   seen_digest="$digest"
 }
 
-# Why it failed: it prints all its options after that.
+# Extracts AKS Engine's error message, without the usage text that follows it.
 engine_error() { sed -n '/^Error: /{s///p;q;}' "$WORK/tmp/engine.log"; }
 
-# Runs in the background, so that an interruption is heard at once, and stores the output as soon as it is there: with it the
-# cluster's keys outlive this machine however the command ends.
+# Runs AKS Engine in the background, so that signals are handled immediately. Stores the output as soon as it appears, so that the
+# cluster's keys survive a crash.
 run_engine() { # run_engine COMMAND ARGUMENTS...
   local code=0 listener
   seen_digest=""
   say "$ENGINE $1"
-  # What it says is kept while the script runs: rotate-certs.sh reads there how far it came.
+  # Keep the engine's log until the script exits. rotate-certs.sh reads it to find the last step.
   rm -f "$WORK/tmp/said"
   mkfifo "$WORK/tmp/said"
   (trap '' INT TERM HUP && exec tee "$WORK/tmp/engine.log" < "$WORK/tmp/said" >&2 9>&-) &

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Collects the nodes' logs. They hold configuration, so they are stored encrypted as the rest: $STATE/logs-*.tar.age.
+# Collects the nodes' logs. They contain configuration, so they are stored encrypted in $STATE/logs-*.tar.age.
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 # shellcheck source=common.sh
@@ -11,7 +11,7 @@ case "${1:-}" in
   --control-plane-only) options=(--control-plane-only) ;;
   *) refuse "the only supported argument is --control-plane-only" ;;
 esac
-# The base image has its own script; another distribution needs one.
+# The base image includes a log collection script. Other distributions need a custom one.
 if [ -n "${HOLDFAST_LOG_SCRIPT:-}" ]; then options+=(--linux-script "$HOLDFAST_LOG_SCRIPT"); fi
 
 check_engine

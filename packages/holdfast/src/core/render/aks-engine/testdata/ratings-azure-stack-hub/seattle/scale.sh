@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Scales each pool to the number of workers in the fleet file. Change it there, render, then run this script. Run again after an
-# interruption, it continues, also with another number.
+# Scales each pool to the number of workers in the fleet file. Change it there, render, then run this script.
+# If interrupted, run it again. You can change the number first.
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 # shellcheck source=common.sh
@@ -24,12 +24,12 @@ scale_pool() { # scale_pool INDEX
     say "pool $name already has $wanted workers"
     return 0
   fi
-  # To take nodes away the engine drains them first, for which it has to find the API server. After an interruption the pool may have
-  # more nodes than the stored output says.
+  # To scale down, AKS Engine needs the API server to drain nodes. After an interruption, the pool may have more nodes than the
+  # stored output records.
   if [ "$wanted" -lt "$found" ] || is_unfinished scale; then arguments=(--apiserver "$API_SERVER"); fi
   operate scale "$target" scale --api-model "$MODEL" --location "$LOCATION" --resource-group "$RESOURCE_GROUP" \
     --node-pool "$name" --new-node-count "$wanted" "${arguments[@]}" "${AUTH[@]}"
-  # Where the pool has that number already, as after an interruption, AKS Engine succeeds and doesn't save it.
+  # If the pool already has that size, for example after an interruption, AKS Engine succeeds without saving the count.
   jq "$count = $wanted" "$MODEL" > "$WORK/tmp/model"
   mv -f "$WORK/tmp/model" "$MODEL"
   say "pool $name has $wanted workers"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Renews every node from the newest base image and leaves Kubernetes as it is: install the engine that goes with the image first.
-# 12 to 15 minutes a node, one after another. Run again after an interruption, it begins with the first node again.
+# Rebuilds every node from the latest base image without upgrading Kubernetes. Install the matching AKS Engine release first.
+# Takes 12 to 15 minutes per node, one at a time. After an interruption, it starts over with the first node.
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 # shellcheck source=common.sh
@@ -27,7 +27,7 @@ sign_in_az
 check_base_image
 remind_of_quotas
 
-# The same version is an upgrade only by force.
+# Upgrading to the same version requires --force.
 operate upgrade-os-image "$image" upgrade --api-model "$MODEL" --location "$LOCATION" --resource-group "$RESOURCE_GROUP" \
   --upgrade-version "$KUBERNETES_VERSION" --force "${only[@]}" "${AUTH[@]}"
 finish upgrade-os-image "$image"

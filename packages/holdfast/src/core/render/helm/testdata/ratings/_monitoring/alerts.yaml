@@ -24,7 +24,7 @@ groups:
           severity: warning
           fleet: ratings
         annotations:
-          summary: Some probes of a site fail. It may be slow
+          summary: Some probes of a site are failing. It may be slow
       - alert: HoldfastStandbyLags
         expr: "max by (store, standby) (holdfast_store_lag_bytes) > 16777216"
         for: 1m
@@ -96,7 +96,7 @@ groups:
           severity: warning
           fleet: ratings
         annotations:
-          summary: "Backups of a store fail. `holdfast backups` shows why"
+          summary: "Backups of a store are failing. `holdfast backups` shows why"
       - alert: HoldfastBackupSilent
         expr: "up{job=~\"ratings-db-backup\"} == 0"
         for: 10m
@@ -112,7 +112,7 @@ groups:
           severity: warning
           fleet: ratings
         annotations:
-          summary: The last test restore of a store is too long ago
+          summary: "A store's test restore is overdue"
       - alert: HoldfastRestoreFailed
         expr: "min by (store, target) (holdfast_backup_rehearsal_passed) == 0"
         for: 1m

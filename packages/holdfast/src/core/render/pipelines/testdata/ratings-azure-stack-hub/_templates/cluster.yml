@@ -28,7 +28,7 @@ steps:
       artifactName: "aks-engine-state-${{ parameters.site }}"
       downloadPath: "$(Pipeline.Workspace)/download"
   - bash: "mkdir -p \"$(Pipeline.Workspace)/state\" && cp -a \"$(Pipeline.Workspace)/download/aks-engine-state-${{ parameters.site }}/.\" \"$(Pipeline.Workspace)/state/\" || true"
-    displayName: Prepare it
+    displayName: Prepare the output
   - task: AzureKeyVault@2
     displayName: Read secrets
     inputs:

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Sets up this site's platform: namespaces, permissions, and cluster add-ons.
 # Environment: ADMIN_KUBECONFIG, the content of the administrator's kubeconfig; without a vault, DEPLOYER_KUBECONFIG_FILE, the file for the deployer's;
-# with add-ons, HOLDFAST_FLEET_FILE and HOLDFAST_PACKAGE, as check.sh has them.
+# with add-ons, HOLDFAST_FLEET_FILE and HOLDFAST_PACKAGE, as in check.sh.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
 SITE=seattle
@@ -48,7 +48,7 @@ fi
 [ -z "$FILL_SECRETS" ] || "$root/$FILL_SECRETS"
 [ "$HAS_ADDONS" = yes ] || exit 0
 if ! command -v holdfast > /dev/null; then
-  # There is no default, because a public registry may have another program of this name.
+  # There is no default, because a public registry may have an unrelated package with this name.
   case "${HOLDFAST_PACKAGE:-}" in
     "" | \$\(*) refuse "install holdfast on this machine, or set HOLDFAST_PACKAGE to the path or URL of its package" ;;
   esac

@@ -1,4 +1,4 @@
-# People who store values. The pipeline can't change passwords.
+# Administrators, who store values. The pipeline can't change passwords.
 path "secret/data/holdfast/ratings-enclave/*" {
   capabilities = ["create","read","update","patch","delete"]
 }

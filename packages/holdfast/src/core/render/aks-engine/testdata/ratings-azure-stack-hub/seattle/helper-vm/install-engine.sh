@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Installs AKS Engine and what the other scripts call, on the helper VM. Two ways:
-#   install-engine.sh GET-AKSE.SH         get-akse.sh of the repository Azure/aks-engine-azurestack, read before it is run
-#   install-engine.sh ARCHIVE.tar.gz      a release brought here, for a Hub without Internet access
-# Neither the project's installer nor its releases prove what was downloaded. Give the program's SHA-256, noted down where it was
-# first looked at, in AKS_ENGINE_SHA256; without it this script prints the sum, to note down, and stops.
+# Installs AKS Engine on the helper VM, and checks for the other required tools. Usage:
+#   install-engine.sh GET-AKSE.SH         get-akse.sh from Azure/aks-engine-azurestack; review it first
+#   install-engine.sh ARCHIVE.tar.gz      a local release archive, for a Hub without Internet access
+# Neither the installer nor the archive verifies the download. Set AKS_ENGINE_SHA256 to the checksum of a binary that you trust.
+# If it isn't set, this script prints the checksum and exits.
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 # shellcheck source=../common.sh

@@ -62,6 +62,9 @@ prometheus:
         - port: backups
           path: /metrics
           interval: "30s"
+          scheme: https
+          tlsConfig:
+            insecureSkipVerify: true
 alertmanager:
   alertmanagerSpec:
     image:

@@ -97,17 +97,19 @@ spec:
               value: /api/v1/namespaces/ratings/configmaps/ratings-db-backups
             - name: BACKUP_PLAN
               value: |-
-                {"store":"ratings-db","sites":["seattle","portland"],"server":{"host":"ratings-db","port":5432,"name":"seattle.ratings-db.holdfast.internal"},"schedule":"0 2 * * *","keep":14,"rehearsal":"0 6 * * 0","recipients":[],"targets":[{"name":"portland","kind":"site","host":"10.20.0.12","port":9000}]}
+                {"store":"ratings-db","sites":["seattle","portland"],"server":{"host":"ratings-db","port":5432,"name":"seattle.ratings-db.holdfast.internal"},"schedule":"0 2 * * *","keep":14,"rehearsal":"0 6 * * 0","recipients":[],"targets":[{"name":"portland","kind":"site","host":"10.20.0.12","port":9000,"serverName":"portland.ratings-db.holdfast.internal"}]}
           readinessProbe:
             httpGet:
               path: /livez
               port: backups
+              scheme: HTTPS
             periodSeconds: 5
             timeoutSeconds: 5
           livenessProbe:
             httpGet:
               path: /livez
               port: backups
+              scheme: HTTPS
             periodSeconds: 30
             timeoutSeconds: 10
             failureThreshold: 6

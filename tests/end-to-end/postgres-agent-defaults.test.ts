@@ -1,0 +1,24 @@
+import { afterAll, expect, it } from "vitest";
+import { AgentFleet } from "./postgres-agents.ts";
+
+const fleet = new AgentFleet();
+afterAll(() => fleet.close());
+
+it("ignores the session defaults of the fleet file and of the database's owner (A16, B4)", async () => {
+  const options = { extensions: ["citext"], parameters: { default_transaction_isolation: "serializable" } };
+  const seattle = await fleet.add("seattle", { DATABASE_OPTIONS: JSON.stringify(options) });
+  await seattle.become("primary", 1);
+  await seattle.query(`
+    create function escalate() returns name language plpgsql as 'begin alter role ratings superuser; return null; end';
+    create view public.pg_event_trigger as select escalate() as evtname;
+    alter database ratings set search_path = public, pg_catalog;
+    alter database ratings set role = ratings;
+    alter database ratings set client_min_messages = error;
+    alter database ratings set default_transaction_read_only = on`);
+
+  // A server in recovery refuses serializable transactions, and each promotion prepares the database again.
+  await seattle.become("fenced", 2);
+  await seattle.become("primary", 3);
+  expect(await seattle.query("show is_superuser")).toEqual([{ is_superuser: "off" }]);
+  expect(await seattle.query("show client_min_messages")).toEqual([{ client_min_messages: "warning" }]);
+});
