@@ -129,14 +129,13 @@ describe("holdfast apply", { timeout: EXISTING === undefined ? 300_000 : 900_000
 
   it("brings up the application on empty clusters, however often it is interrupted on the way", async () => {
     expect(await lab.run("plan", file)).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("new objects") });
-    for (const [signal, point] of [
-      ["SIGKILL", 3],
-      ["SIGINT", 7],
-    ] as const) {
-      const { child, exited } = await applyUntil(point);
-      expect(child.kill(signal)).toBe(true);
-      await exited;
-    }
+    // Each of the three clusters prints at least one line, and the soak time keeps the command from finishing first.
+    const killed = await applyUntil(3, "--soak", "1h");
+    killed.child.kill("SIGKILL");
+    expect(await killed.exited).toEqual([null, "SIGKILL"]);
+    const interrupted = await applyUntil(3, "--soak", "1h");
+    interrupted.child.kill("SIGINT");
+    expect(await interrupted.exited).toEqual([2, null]);
     const done = await apply();
     expect(done, done.stderr).toMatchObject({ exitCode: 0 });
     if (EXISTING === undefined) await expect.poll(async () => (await fetch(lab.url)).status).toBe(200);
