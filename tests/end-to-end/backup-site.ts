@@ -11,7 +11,7 @@ import { Restorer } from "../../packages/postgres-agent/src/backup/restorer.ts";
 import { valueOf } from "../../packages/postgres-agent/src/backup/row-counts.ts";
 import { FolderTarget } from "../../packages/postgres-agent/src/backup/targets/folder-target.ts";
 import type { BackupTarget } from "../../packages/postgres-agent/src/backup/targets/target.ts";
-import type { BackupTool, RestoreOrder } from "../../packages/postgres-agent/src/backup/tool.ts";
+import type { BackupTool, RestoreOptions } from "../../packages/postgres-agent/src/backup/tool.ts";
 import { findBinaries } from "../../packages/postgres-agent/src/binaries.ts";
 import { parseConfig } from "../../packages/postgres-agent/src/config.ts";
 import { chooseRunAs } from "../../packages/postgres-agent/src/run-as.ts";
@@ -91,7 +91,7 @@ export async function startBackups(
   return {
     ...{ folder, plan, keys, faults, tool, restorer, signal, until },
     /** Restores, and returns the answer to a query. */
-    restored: async (query: string, order: Partial<RestoreOrder> = {}): Promise<string> => {
+    restored: async (query: string, order: Partial<RestoreOptions> = {}): Promise<string> => {
       const restored = await tool.restore({ folder: join(folder, "queried"), port: 5434, signal, ...order });
       const client = await restored.connect("ratings", "ratings");
       return await valueOf(client, query).finally(() => client.end().then(restored.stop));

@@ -13,7 +13,7 @@ import { reportRole, reportState, type StateSources } from "./report.ts";
 import type { RunAs } from "./run-as.ts";
 import { describeCertificate } from "./tls.ts";
 
-const LOOK_AGAIN_MS = { settled: 2_000, renewing: 250, catchingUp: 100, waiting: 25 };
+const POLL_MS = { settled: 2_000, renewing: 250, catchingUp: 100, waiting: 25 };
 const SHUTDOWN_WITHIN_MS = 6_000;
 const ANSWER_WITHIN_MS = 500;
 const UNSETTLED_FRESH_MS = 10;
@@ -183,7 +183,7 @@ export class Agent {
       reason: reasons.filter(Boolean).join("; "),
       cloning: this.#database.follower.rebuild.progress,
       setAside: this.#database.volumeWatch.setAside,
-      lives: this.#database.server.lives,
+      isAlive: this.#database.server.isAlive,
       snapshot,
       promoting: this.#database.view.promoting,
       last: this.#database.view.last,
@@ -232,7 +232,7 @@ export class Agent {
     if (step.kind === "settled" && desired !== undefined && this.#database.doCommitsWait(desired)) {
       this.#settledRevision = desired.revision ?? 0;
       if (desired.role === "primary") void this.#database.lookForRestore();
-      if (!this.#database.watchCopies(desired)) return Math.min(LOOK_AGAIN_MS.catchingUp, await this.#execute(step));
+      if (!this.#database.watchCopies(desired)) return Math.min(POLL_MS.catchingUp, await this.#execute(step));
     }
     return await this.#execute(step);
   }
@@ -248,13 +248,13 @@ export class Agent {
       this.#failures = 0;
       this.#reason = "";
       this.#database.server.clearLastError();
-      return (await this.#database.acceptsSecrets()) ? LOOK_AGAIN_MS.settled : LOOK_AGAIN_MS.renewing;
+      return (await this.#database.acceptsSecrets()) ? POLL_MS.settled : POLL_MS.renewing;
     }
     if (step.kind === "clone" && this.#database.follower.rebuild.waitMs > 0)
       return this.#database.follower.rebuild.waitMs;
     if (step.kind === "wait") {
       this.#reason = step.reason;
-      return this.#database.server.lives ? LOOK_AGAIN_MS.waiting : LOOK_AGAIN_MS.settled;
+      return this.#database.server.isAlive ? POLL_MS.waiting : POLL_MS.settled;
     }
     if (step.kind === "start") {
       // Back off if the server exits right after each start.

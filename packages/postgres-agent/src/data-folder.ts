@@ -85,7 +85,7 @@ export class DataFolder {
     return existsSync(mark) && readFileSync(mark, "utf8") === REWOUND;
   }
 
-  #asideNow(): string {
+  #newSetAsidePath(): string {
     const time = new Date().toISOString().slice(0, 19).replaceAll(":", "");
     return join(this.#config.dataFolder, `${SET_ASIDE}${time}Z`);
   }
@@ -105,7 +105,7 @@ export class DataFolder {
   /** Makes a complete copy the current data, if there is one. */
   async #swap(): Promise<void> {
     if (existsSync(`${this.path}.next`)) {
-      if (this.hasData) renameSync(this.path, this.#asideNow());
+      if (this.hasData) renameSync(this.path, this.#newSetAsidePath());
       renameSync(`${this.path}.next`, `${this.path}.ready`);
     }
     if (!existsSync(`${this.path}.ready`)) return;

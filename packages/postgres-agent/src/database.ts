@@ -116,18 +116,18 @@ export class Database {
     const toBePrimary = this.#desired?.role === "primary";
     const toBeFenced = !toBePrimary && this.view.mayBeWritable;
     const snapshot = toBeFenced ? undefined : await Promise.race([this.view.look(0), woken.then(() => undefined)]);
-    const lives = this.server.lives;
+    const isAlive = this.server.isAlive;
     const last = snapshot ?? this.view.last;
     this.follower.watchStreaming(snapshot?.streaming === true);
     return {
       hasData: this.#data.hasData,
-      server: !lives ? "stopped" : snapshot === undefined ? "starting" : "running",
+      server: !isAlive ? "stopped" : snapshot === undefined ? "starting" : "running",
       inRecovery:
-        toBePrimary || !lives ? (last?.inRecovery ?? this.server.markedForRecovery) : !this.view.mayBeWritable,
+        toBePrimary || !isAlive ? (last?.inRecovery ?? this.server.markedForRecovery) : !this.view.mayBeWritable,
       settingsInEffect: this.hasSettings(snapshot),
       prepared: this.#prepared === this.#preparation(),
       receiving: snapshot?.receiving ?? false,
-      uninvited: !this.admitsApplication && (snapshot?.applicationSessions ?? 0) > 0,
+      hasForbiddenSessions: !this.admitsApplication && (snapshot?.applicationSessions ?? 0) > 0,
       replaceable: (await this.#findReplacement()) !== undefined,
       restoresInPlace: this.inPlace.upstream !== undefined,
       upstream: this.follower.verdict,

@@ -26,18 +26,18 @@ describe("ServerLog", () => {
 
   it("returns the server's last message without names, and ignores messages of sessions", () => {
     const { log } = capture();
-    expect(log.takeLastWords()).toBe("");
+    expect(log.takeExitReason()).toBe("");
     log.take('PANIC:  could not write to file "pg_wal/xlogtemp.7": No space left on device', 0);
     log.take('FATAL:  password authentication failed for user "ann"', 0);
     log.take('FATAL:  could not connect to the primary server: connection to server at "h" failed', 0);
     log.take("FATAL:  the database system is in recovery mode", 0);
     log.take("LOG:  terminating any other active server processes", 0);
-    expect(log.takeLastWords()).toBe('could not write to file "…": No space left on device');
-    expect(log.takeLastWords()).toBe("");
+    expect(log.takeExitReason()).toBe('could not write to file "…": No space left on device');
+    expect(log.takeExitReason()).toBe("");
     log.take('FATAL:  required WAL directory "pg_wal" does not exist', 1);
-    expect(log.takeLastWords()).toBe('required WAL directory "…" does not exist');
+    expect(log.takeExitReason()).toBe('required WAL directory "…" does not exist');
     log.take(`PANIC:  ${"x".repeat(500)}`, 2);
-    expect(log.takeLastWords()).toHaveLength(120);
+    expect(log.takeExitReason()).toHaveLength(120);
   });
 
   it("limits the number of remembered messages", () => {

@@ -9,15 +9,15 @@ export function createLog(site: string): Log {
 
 /** A repeated server message is logged only once in this many milliseconds. */
 const QUIET_MS = 60_000;
-const REMEMBERED = 32;
+const RECENT_MESSAGES_MAX = 32;
 
 /**
  * Messages that explain why the whole server exited. Sessions and WAL receivers also log FATAL errors, but these don't stop the server, and they contain
  * names of users, databases and hosts.
  */
-const OF_THE_SERVER =
+const EXIT_REASON =
   /^(could not (?!connect|receive|send|accept|translate|start WAL)|required WAL|requested|recovery |WAL |hot standby |data directory|database files|configuration file|lock file|pre-existing shared)/;
-const WORDS_MAX = 120;
+const EXIT_REASON_LENGTH_MAX = 120;
 
 /**
  * Converts PostgreSQL's messages ("LOG:  database system was shut down at ...") to lines of this log. Ignores continuation lines, which start with a tab.
@@ -25,8 +25,8 @@ const WORDS_MAX = 120;
  */
 export class ServerLog {
   readonly #log: Log;
-  readonly #said = new Map<string, number>();
-  #lastWords = "";
+  readonly #loggedAt = new Map<string, number>();
+  #exitReason = "";
 
   constructor(log: Log) {
     this.#log = log;
@@ -35,12 +35,12 @@ export class ServerLog {
   take(line: string, now: number): void {
     const [, severity, message] = /^([A-Z]+\d?):\s+(.*)$/.exec(line) ?? [];
     if (severity === undefined || message === undefined) return;
-    if (severity === "PANIC" || (severity === "FATAL" && OF_THE_SERVER.test(message))) this.#lastWords = message;
-    const last = this.#said.get(message);
+    if (severity === "PANIC" || (severity === "FATAL" && EXIT_REASON.test(message))) this.#exitReason = message;
+    const last = this.#loggedAt.get(message);
     if (last !== undefined && now - last < QUIET_MS) return;
-    this.#said.set(message, now);
-    const [oldest] = this.#said.keys();
-    if (this.#said.size > REMEMBERED && oldest !== undefined) this.#said.delete(oldest);
+    this.#loggedAt.set(message, now);
+    const [oldest] = this.#loggedAt.keys();
+    if (this.#loggedAt.size > RECENT_MESSAGES_MAX && oldest !== undefined) this.#loggedAt.delete(oldest);
 
     const fields = { source: "postgresql", severity };
     // Our own connections are refused while the server starts. The reported state shows that already.
@@ -50,10 +50,10 @@ export class ServerLog {
   }
 
   /** Returns the server's last message about why it exited, without any names in it. Empty if there was none. */
-  takeLastWords(): string {
-    const words = this.#lastWords.replace(/"[^"]*"/g, '"…"').slice(0, WORDS_MAX);
-    this.#lastWords = "";
-    return words;
+  takeExitReason(): string {
+    const reason = this.#exitReason.replace(/"[^"]*"/g, '"…"').slice(0, EXIT_REASON_LENGTH_MAX);
+    this.#exitReason = "";
+    return reason;
   }
 }
 

@@ -23,7 +23,7 @@ export function mustSetAside(
   return newestWrites === "received" || !newestWrites.includes(upstream.site) || !upstream.hasReplayed;
 }
 
-interface Look {
+interface Positions {
   readonly position: bigint;
   /** Earliest position of the standbys that commits wait for. Undefined if one of them doesn't stream. */
   readonly onStandby: bigint | undefined;
@@ -38,7 +38,7 @@ export class CatchUpDetector {
   #mark: bigint | undefined;
 
   /** `waiting` identifies the period in which every commit has waited for a standby. */
-  look(waiting: string, { position, onStandby }: Look): boolean {
+  look(waiting: string, { position, onStandby }: Positions): boolean {
     if (this.#waiting !== waiting) {
       this.#waiting = waiting;
       this.#mark = undefined;

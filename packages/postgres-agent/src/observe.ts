@@ -53,7 +53,7 @@ interface ReplicaRow {
 }
 
 /** Condition for rows of pg_stat_activity. */
-const OF_THE_APPLICATION = `backend_type in ('client backend', 'walsender') and usename not in ('${SUPERUSER}', '${REPLICATOR}')`;
+const IS_APPLICATION_SESSION = `backend_type in ('client backend', 'walsender') and usename not in ('${SUPERUSER}', '${REPLICATOR}')`;
 
 const QUERY = `
 with activity as materialized (select backend_type, wait_event, usename, pid, application_name,
@@ -69,7 +69,7 @@ select recovering as in_recovery,
   receiver.status as receiver_status,
   receiver.received_tli as receiver_timeline,
   exists (select from activity where backend_type = 'walreceiver') as receiving,
-  (select count(*)::int from activity where ${OF_THE_APPLICATION}) as application_sessions,
+  (select count(*)::int from activity where ${IS_APPLICATION_SESSION}) as application_sessions,
   (select wait_event in ('RecoveryWalStream', 'RecoveryRetrieveRetryInterval') from activity where backend_type = 'startup') as startup_waits,
   current_setting('synchronous_standby_names') as sync_names,
   (select coalesce(json_agg(json_build_object('name', application_name, 'state', state, 'sync_state', sync_state,
@@ -91,10 +91,10 @@ export async function observe(client: Client, readAll: boolean): Promise<{ snaps
   const [row] = result.rows;
   if (row === undefined) throw new Error("the server returned no rows");
   // The server contacts its upstream, or waits to retry, only after it has replayed its own WAL.
-  const knows = readAll || !row.in_recovery || row.startup_waits === true || row.received !== null;
+  const isPositionKnown = readAll || !row.in_recovery || row.startup_waits === true || row.received !== null;
   const received = lsn(row.received);
   const replayed = lsn(row.replayed);
-  const position = row.in_recovery ? (knows ? latest(received, replayed) : undefined) : lsn(row.flushed);
+  const position = row.in_recovery ? (isPositionKnown ? latest(received, replayed) : undefined) : lsn(row.flushed);
   const snapshot: Snapshot = {
     inRecovery: row.in_recovery,
     settingsRevision: row.revision ?? "",
@@ -109,14 +109,14 @@ export async function observe(client: Client, readAll: boolean): Promise<{ snaps
     replicas: row.replicas.map(toReplica),
     transactions: row.transactions,
   };
-  return { snapshot, readAll: knows };
+  return { snapshot, readAll: isPositionKnown };
 }
 
 /** Ends the application's sessions. Otherwise they could keep reading stale data, and long queries could delay a promotion. */
 export async function endApplicationSessions(client: Client): Promise<void> {
   // A promotion also waits for the process that copies logical slots, which may be waiting for the lost primary.
   await client.query(
-    `select pg_terminate_backend(pid) from pg_stat_activity where ${OF_THE_APPLICATION} or backend_type = 'slotsync worker'`,
+    `select pg_terminate_backend(pid) from pg_stat_activity where ${IS_APPLICATION_SESSION} or backend_type = 'slotsync worker'`,
   );
 }
 

@@ -16,7 +16,7 @@ const settledPrimary: Observed = {
   settingsInEffect: true,
   prepared: true,
   receiving: false,
-  uninvited: false,
+  hasForbiddenSessions: false,
   replaceable: false,
   upstream: { kind: "unknown", reason: "" },
 };
@@ -72,13 +72,13 @@ describe("plan", () => {
     [
       "fenced with sessions of the application (A4, A7)",
       desire("fenced"),
-      { ...settledFenced, uninvited: true },
+      { ...settledFenced, hasForbiddenSessions: true },
       "end-sessions",
     ],
     [
       "former primary with sessions of the application (A13)",
       desire("standby"),
-      { ...settledStandby, uninvited: true },
+      { ...settledStandby, hasForbiddenSessions: true },
       "end-sessions",
     ],
     ["fenced as desired", desire("fenced"), settledFenced, "settled"],
@@ -135,7 +135,7 @@ describe("plan", () => {
               settingsInEffect,
               prepared,
               receiving,
-              uninvited: receiving,
+              hasForbiddenSessions: receiving,
               upstream,
             });
             if (role !== "primary") expect(step.kind).not.toMatch(/^(promote|initialize)$/);

@@ -14,7 +14,7 @@ export interface Observed {
   /** True if a WAL receiver runs. */
   readonly receiving: boolean;
   /** True if the application has sessions although it may not log in. */
-  readonly uninvited: boolean;
+  readonly hasForbiddenSessions: boolean;
   /** True if restored data is available to replace lost data (replacement.ts). */
   readonly replaceable: boolean;
   /** True if an in-place restore of this primary is pending. */
@@ -79,9 +79,9 @@ function planLost({ replaceable }: Observed, reason: string): Step {
  * is how fencing works. `default_transaction_read_only` wouldn't be enough, because a session can turn it off.
  */
 function planReadOnly(observed: Observed, andThen: () => Step): Step | undefined {
-  const lives = observed.server !== "stopped";
-  if (lives && !observed.inRecovery) return { kind: "stop", reason: "it must not accept writes" };
-  if (!observed.hasData) return lives ? { kind: "stop", reason: "its data is gone" } : undefined;
+  const isAlive = observed.server !== "stopped";
+  if (isAlive && !observed.inRecovery) return { kind: "stop", reason: "it must not accept writes" };
+  if (!observed.hasData) return isAlive ? { kind: "stop", reason: "its data is gone" } : undefined;
   if (observed.server === "stopped" && !observed.inRecovery) return { kind: "enter-recovery" };
   return andThen();
 }
@@ -91,7 +91,7 @@ function planFenced(observed: Observed): Step {
   if (observed.server === "starting") return waitForAnswer;
   if (!observed.settingsInEffect) return { kind: "configure" };
   // End sessions only after the new settings are in effect, so that clients can't reconnect.
-  if (observed.uninvited) return { kind: "end-sessions" };
+  if (observed.hasForbiddenSessions) return { kind: "end-sessions" };
   if (observed.receiving) return { kind: "wait", reason: "the server is still receiving WAL" };
   return { kind: "settled" };
 }
@@ -106,7 +106,7 @@ function planFollowing(observed: Observed): Step {
   if (observed.server === "starting") return waitForAnswer;
   // Until the upstream is known to be compatible, these settings don't follow any server.
   if (!observed.settingsInEffect) return { kind: "configure" };
-  if (observed.uninvited) return { kind: "end-sessions" };
+  if (observed.hasForbiddenSessions) return { kind: "end-sessions" };
   if (upstream.kind !== "follow") return { kind: "examine-upstream" };
   if (!observed.prepared) return { kind: "prepare" };
   return { kind: "settled" };

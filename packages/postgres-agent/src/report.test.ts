@@ -26,7 +26,7 @@ const known = (more: Partial<StateSources>): StateSources => ({
   reason: "",
   cloning: undefined,
   setAside: [],
-  lives: true,
+  isAlive: true,
   promoting: false,
   snapshot: undefined,
   last: undefined,
@@ -41,8 +41,8 @@ describe("reportState", () => {
     ["a primary that does not answer: it may still be one", { last: primary, desiredRole: "fenced" }, "primary"],
     ["a server that is being promoted", { snapshot: recovering, desiredRole: "fenced", promoting: true }, "starting"],
     ["a server that has not answered yet", {}, "starting"],
-    ["no server", { lives: false }, "stopped"],
-    ["a clone in the making", { lives: false, cloning: { receivedBytes: 5 } }, "cloning"],
+    ["no server", { isAlive: false }, "stopped"],
+    ["a clone in the making", { isAlive: false, cloning: { receivedBytes: 5 } }, "cloning"],
     ["a standby", { snapshot: { ...recovering, receiving: true, streaming: true }, desiredRole: "standby" }, "standby"],
     ["a standby that found no upstream", { snapshot: recovering, desiredRole: "standby" }, "standby"],
     ["a fenced one", { snapshot: recovering, desiredRole: "fenced" }, "fenced"],
@@ -62,7 +62,7 @@ describe("reportState", () => {
 
   it("always reports the agent's clock and the free space", () => {
     const always = { term: 4, revision: 2, settledRevision: 1, clock: { id: "c", nowMs: 1000 }, freeBytes: 7 };
-    for (const more of [{ snapshot: primary }, { lives: false }, { cloning: { receivedBytes: 5 } }])
+    for (const more of [{ snapshot: primary }, { isAlive: false }, { cloning: { receivedBytes: 5 } }])
       expect(reportState(known({ ...more, freeBytes: 7 }))).toMatchObject(always);
   });
 

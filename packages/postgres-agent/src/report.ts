@@ -15,7 +15,7 @@ export interface StateSources {
   readonly reason: string;
   readonly cloning: Progress | undefined;
   readonly setAside: readonly string[];
-  readonly lives: boolean;
+  readonly isAlive: boolean;
   /** Current state of the server. Undefined if it doesn't respond. */
   readonly snapshot: Snapshot | undefined;
   /** True if a promotion has started but the server is still in recovery. */
@@ -28,7 +28,7 @@ export interface StateSources {
 
 export function reportState(known: StateSources): DatabaseState {
   const { term, revision, settledRevision, clock, freeBytes, reason, cloning, setAside, snapshot, last } = known;
-  const ofTheAgent = {
+  const agentFields = {
     term,
     revision,
     settledRevision,
@@ -36,16 +36,16 @@ export function reportState(known: StateSources): DatabaseState {
     ...(freeBytes === undefined ? {} : { freeBytes }),
     ...(setAside.length === 0 ? {} : { setAside }),
   };
-  const nothingKnown = { ...ofTheAgent, syncStandbys: [], replicas: [] };
-  if (cloning !== undefined) return { ...nothingKnown, role: "cloning", reason, clone: cloning };
+  const withoutServer = { ...agentFields, syncStandbys: [], replicas: [] };
+  if (cloning !== undefined) return { ...withoutServer, role: "cloning", reason, clone: cloning };
   if (snapshot === undefined) {
     // A server that doesn't respond may still be writable, so report its last known role.
-    const role = !known.lives ? "stopped" : last === undefined ? "starting" : reportRole(known, last);
-    return { ...nothingKnown, role, reason: reason || "the server doesn't respond" };
+    const role = !known.isAlive ? "stopped" : last === undefined ? "starting" : reportRole(known, last);
+    return { ...withoutServer, role, reason: reason || "the server doesn't respond" };
   }
   const { position, replayPosition, inRecovery } = snapshot;
   return {
-    ...ofTheAgent,
+    ...agentFields,
     role: reportRole(known, snapshot),
     reason,
     systemIdentifier: snapshot.systemIdentifier,

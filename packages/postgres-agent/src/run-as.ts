@@ -57,16 +57,16 @@ export async function runProgram(
     signal,
     ...(runAs.owner ?? {}),
   });
-  let complaints = "";
-  child.stderr.on("data", (chunk: Buffer) => (complaints = `${complaints}${chunk.toString()}`.slice(-2000)));
+  let errorOutput = "";
+  child.stderr.on("data", (chunk: Buffer) => (errorOutput = `${errorOutput}${chunk.toString()}`.slice(-2000)));
   // If the program exits early, writing to it fails. Its exit code gives the reason.
   child.stdin.on("error", () => undefined).end(input);
   const code = await new Promise<number | null>((resolve, reject) =>
     child.once("error", reject).once("close", resolve),
   );
   // In single-user mode, a failed statement is reported only on stderr. The message may repeat the statement, which has a password, so don't log it.
-  if (code === 0 && !/\b(ERROR|FATAL|PANIC):/.test(complaints)) return;
-  const reason = program === "postgres" ? "" : `: ${complaints.trim().split("\n").at(-1) ?? ""}`;
+  if (code === 0 && !/\b(ERROR|FATAL|PANIC):/.test(errorOutput)) return;
+  const reason = program === "postgres" ? "" : `: ${errorOutput.trim().split("\n").at(-1) ?? ""}`;
   throw new Error(`${program} failed${reason} (exit code ${code ?? "none"})`);
 }
 

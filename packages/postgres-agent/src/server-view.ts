@@ -27,12 +27,12 @@ export class ServerView {
 
   /** The last known state since the server was started. */
   get last(): Snapshot | undefined {
-    return this.#server.lives && this.#seen?.start === this.#server.starts ? this.#seen.snapshot : undefined;
+    return this.#server.isAlive && this.#seen?.start === this.#server.starts ? this.#seen.snapshot : undefined;
   }
 
   /** True if the server is still in recovery but may become writable at any moment. */
   get promoting(): boolean {
-    return this.#server.lives && this.#promotionOfStart === this.#server.starts && this.last?.inRecovery !== false;
+    return this.#server.isAlive && this.#promotionOfStart === this.#server.starts && this.last?.inRecovery !== false;
   }
 
   /** Call this before a promotion. A promotion can't be canceled, only ended by stopping the server. */
@@ -42,7 +42,7 @@ export class ServerView {
 
   /** True unless the server is known to be in recovery and to stay there. */
   get mayBeWritable(): boolean {
-    return this.#server.lives && (this.promoting || !(this.last?.inRecovery ?? this.#server.markedForRecovery));
+    return this.#server.isAlive && (this.promoting || !(this.last?.inRecovery ?? this.#server.markedForRecovery));
   }
 
   /** Returns the server's state, at most `maxAgeMs` old, or undefined if it doesn't respond. Runs only one query at a time. */
@@ -54,7 +54,7 @@ export class ServerView {
   }
 
   async #ask(): Promise<Snapshot | undefined> {
-    if (!this.#server.lives) return undefined;
+    if (!this.#server.isAlive) return undefined;
     const start = this.#server.starts;
     try {
       const { snapshot, readAll } = await observe(await this.session(), this.#readAllOfStart === start);

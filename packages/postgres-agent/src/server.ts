@@ -30,7 +30,7 @@ export class PostgresServer {
   readonly #onExit: () => void;
   #running: Running | undefined;
   #starts = 0;
-  #lastWords = "";
+  #lastError = "";
 
   constructor(folder: string, runAs: RunAs, log: Log, onExit: () => void) {
     this.#folder = folder;
@@ -40,7 +40,7 @@ export class PostgresServer {
     this.#onExit = onExit;
   }
 
-  get lives(): boolean {
+  get isAlive(): boolean {
     return this.#running !== undefined && !this.#running.killed;
   }
 
@@ -51,11 +51,11 @@ export class PostgresServer {
 
   /** The server's last message before it exited unexpectedly, if it explains why. Cleared when the server is healthy again. */
   get lastError(): string {
-    return this.#lastWords;
+    return this.#lastError;
   }
 
   clearLastError(): void {
-    this.#lastWords = "";
+    this.#lastError = "";
   }
 
   /** True if the server would start in recovery, that is read-only. PostgreSQL checks for a file, which it removes at a promotion. */
@@ -85,7 +85,7 @@ export class PostgresServer {
   /** Resolves when the process runs, which may be before it accepts connections. The signal cancels only steps that haven't started. */
   async start(signal: AbortSignal): Promise<void> {
     if (this.#running !== undefined)
-      throw new Error(this.lives ? "the server is already running" : "the old server hasn't exited yet");
+      throw new Error(this.isAlive ? "the server is already running" : "the old server hasn't exited yet");
     await this.clearOrphans();
     signal.throwIfAborted();
     const { command, args } = commandLine(this.#runAs, "postgres", ["-D", this.#folder]);
@@ -114,11 +114,11 @@ export class PostgresServer {
     await this.#killAll();
     const asked = this.#running?.stopping ?? false;
     this.#running = undefined;
-    const words = this.#messages.takeLastWords();
+    const exitReason = this.#messages.takeExitReason();
     if (asked) this.#log.info({ how }, "the server stopped");
     else {
       this.#log.error({ how }, "the server exited unexpectedly");
-      if (words !== "") this.#lastWords = words;
+      if (exitReason !== "") this.#lastError = exitReason;
     }
     this.#onExit();
   }
@@ -141,7 +141,7 @@ export class PostgresServer {
     if (running === undefined || running.killed) return;
     this.#log.error({ why }, "the server hangs: killing it");
     running.killed = true;
-    this.#lastWords = why;
+    this.#lastError = why;
     for (const pid of [running.pid, ...sessionsOf(running.pid)]) sendSignal(pid, "SIGKILL");
     void this.#killAll();
   }

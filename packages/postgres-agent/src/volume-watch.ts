@@ -8,7 +8,7 @@ import { close, connect } from "./session.ts";
 import { releaseWal } from "./slots.ts";
 import { formatBytes, reserveBytes, type Volume } from "./volume.ts";
 
-const LOOK_EVERY_MS = 1_000;
+const POLL_MS = 1_000;
 
 interface Parts {
   readonly config: AgentConfig;
@@ -45,7 +45,7 @@ export class VolumeWatch {
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       await this.look();
-      await sleep(LOOK_EVERY_MS, undefined, { signal, ref: false }).catch(() => undefined);
+      await sleep(POLL_MS, undefined, { signal, ref: false }).catch(() => undefined);
     }
   }
 

@@ -50,7 +50,7 @@ export interface ControllerPorts {
 const RESTORE_MS = 2000;
 const RETRY_MS = 500;
 /** Idle interval. Changes trigger the loops immediately. */
-const NOTHING_AHEAD_MS = 60_000;
+const IDLE_MS = 60_000;
 
 /**
  * One replica of the controller at a site or at the witness. It consists of independent loops that share only observed state. All replicas answer DNS;
@@ -81,8 +81,8 @@ export class Controller {
     this.#steering = ports.nameServer && new Steering(fleet, ports.nameServer, log);
     const sites = fleet.sites.map((site) => site.name);
     this.#health = new HealthTracker(sites, fleet.traffic.probe, clock, (site, { verdict, reason }) => {
-      const tell = verdict === "up" ? "info" : "warn";
-      log[tell](`${site} is ${verdict}`, { reason });
+      const level = verdict === "up" ? "info" : "warn";
+      log[level](`${site} is ${verdict}`, { reason });
       this.#steer();
       this.#statusChanged.notify();
     });
@@ -122,7 +122,7 @@ export class Controller {
       reconcile: async (until) => {
         if (this.#leadership.isLeader) return await reporter.reconcile(until);
         reporter.forget();
-        return NOTHING_AHEAD_MS;
+        return IDLE_MS;
       },
     };
     const steer: Loop = {
@@ -131,9 +131,9 @@ export class Controller {
       notifier: this.#steeringChanged,
       reconcile: () => {
         // Read this before steering. Otherwise a site that catches up in between would be missed until the next iteration.
-        const restMs = this.#sync.nextChangeMs() ?? NOTHING_AHEAD_MS;
+        const waitMs = this.#sync.nextChangeMs() ?? IDLE_MS;
         this.#steer();
-        return Promise.resolve(restMs);
+        return Promise.resolve(waitMs);
       },
     };
     await Promise.all([
@@ -215,8 +215,8 @@ export class Controller {
       if (site === self) return "down";
       return verdict === "down" ? "unknown" : verdict;
     }
-    const mayLive = this.#stores.some(({ remotePrimary }) => remotePrimary === site) && !this.#sync.isInSync(self);
-    return verdict === "down" && mayLive ? "unknown" : verdict;
+    const mayBeAlive = this.#stores.some(({ remotePrimary }) => remotePrimary === site) && !this.#sync.isInSync(self);
+    return verdict === "down" && mayBeAlive ? "unknown" : verdict;
   }
 
   async #observe(site: ControllerConfig["fleet"]["sites"][number], signal: AbortSignal): Promise<void> {
@@ -234,14 +234,14 @@ export class Controller {
   /** Restores the stored verdicts, so that a restart of this pod doesn't change DNS answers. */
   async #restore(signal: AbortSignal): Promise<void> {
     const { clock, cluster, log } = this.#ports;
-    const give = new AbortController();
-    const reading = readStoredStatus(cluster, give.signal).catch((error: unknown) => {
+    const cancelRead = new AbortController();
+    const reading = readStoredStatus(cluster, cancelRead.signal).catch((error: unknown) => {
       log.warn("starting without the last status", { reason: error instanceof Error ? error.message : String(error) });
       return undefined;
     });
-    const kept = await Promise.race([reading, clock.sleep(RESTORE_MS, signal)]);
-    give.abort();
-    if (!kept) return;
-    this.#health.restore(kept.verdicts);
+    const stored = await Promise.race([reading, clock.sleep(RESTORE_MS, signal)]);
+    cancelRead.abort();
+    if (!stored) return;
+    this.#health.restore(stored.verdicts);
   }
 }

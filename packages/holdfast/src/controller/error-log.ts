@@ -6,7 +6,7 @@ import type { Log } from "../ports/index.ts";
 export class ErrorLog {
   readonly #name: string;
   readonly #log: Log;
-  #told = "";
+  #lastLogged = "";
 
   constructor(name: string, log: Log) {
     this.#name = name;
@@ -15,12 +15,12 @@ export class ErrorLog {
 
   report(error: unknown): void {
     const reason = error instanceof Error ? error.message : String(error);
-    if (reason !== this.#told) this.#log.warn(`${this.#name}: ${reason}`);
-    this.#told = reason;
+    if (reason !== this.#lastLogged) this.#log.warn(`${this.#name}: ${reason}`);
+    this.#lastLogged = reason;
   }
 
   resolve(): void {
-    if (this.#told !== "") this.#log.info(`${this.#name}: recovered`);
-    this.#told = "";
+    if (this.#lastLogged !== "") this.#log.info(`${this.#name}: recovered`);
+    this.#lastLogged = "";
   }
 }

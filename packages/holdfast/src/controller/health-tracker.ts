@@ -9,20 +9,20 @@ import type { SiteName } from "../core/spec/index.ts";
 export class HealthTracker {
   readonly #clock: Clock;
   readonly #thresholds: Thresholds;
-  readonly #onTurn: (site: SiteName, health: SiteHealth) => void;
+  readonly #onVerdictChange: (site: SiteName, health: SiteHealth) => void;
   /** `since` is wall time, for display and for restarts. No verdict depends on it. */
   readonly #sites: Map<SiteName, { readonly health: SiteHealth; readonly since: string }>;
 
-  /** `onTurn` is called when a verdict changes. */
+  /** `onVerdictChange` is called when a verdict changes. */
   constructor(
     sites: readonly SiteName[],
     thresholds: Thresholds,
     clock: Clock,
-    onTurn: (site: SiteName, health: SiteHealth) => void,
+    onVerdictChange: (site: SiteName, health: SiteHealth) => void,
   ) {
     this.#clock = clock;
     this.#thresholds = thresholds;
-    this.#onTurn = onTurn;
+    this.#onVerdictChange = onVerdictChange;
     const since = clock.wallTime().toISOString();
     this.#sites = new Map(sites.map((site) => [site, { health: unjudged(clock.now()), since }]));
   }
@@ -43,9 +43,9 @@ export class HealthTracker {
     const before = this.#sites.get(site);
     if (!before) return;
     const health = step(before.health, sample, this.#thresholds, this.#clock.now());
-    const turned = health.verdict !== before.health.verdict;
-    this.#sites.set(site, { health, since: turned ? this.#clock.wallTime().toISOString() : before.since });
-    if (turned) this.#onTurn(site, health);
+    const changed = health.verdict !== before.health.verdict;
+    this.#sites.set(site, { health, since: changed ? this.#clock.wallTime().toISOString() : before.since });
+    if (changed) this.#onVerdictChange(site, health);
   }
 
   verdictOn(site: SiteName): Verdict {

@@ -12,7 +12,7 @@ const RENEW_MS = 2000;
 /** A Lease expires if it is unchanged for this long. The registers reveal a failed leader much earlier: see `challenge`. */
 const EXPIRES_MS = 7000;
 /** A replica becomes active if its API server doesn't respond for this long. */
-const BLIND_MS = 1000;
+const FIRST_READ_TIMEOUT_MS = 1000;
 const RELEASE_TIMEOUT_MS = 1000;
 const RETRY_MS = 200;
 
@@ -69,7 +69,7 @@ export class Leadership implements Leading {
     if (this.#isLeader) return;
     this.#challenge = reason;
     // Don't wait for the Lease: the API server may have failed together with the leader.
-    this.#become(true, reason);
+    this.#setLeader(true, reason);
     this.#notifier.notify();
   }
 
@@ -90,7 +90,7 @@ export class Leadership implements Leading {
             query,
             ([lease]) => {
               errors.resolve();
-              this.#see(lease ?? null);
+              this.#recordLease(lease ?? null);
               this.#notifier.notify();
             },
             signal,
@@ -104,7 +104,7 @@ export class Leadership implements Leading {
   /** Releases the Lease, so that the other replica takes over immediately. Call it after this replica has stopped its loops. */
   async release(): Promise<void> {
     if (!this.#isLeader || !this.#lease) return;
-    this.#become(false, "this controller is stopping");
+    this.#setLeader(false, "this controller is stopping");
     const late = new AbortController();
     const { clock, cluster } = this.#ports;
     const done = new AbortController();
@@ -117,22 +117,22 @@ export class Leadership implements Leading {
     const { clock } = this.#ports;
     const now = clock.now();
     if (this.#lease === undefined) {
-      const restMs = BLIND_MS - elapsedMs(this.#startedAt, now);
-      if (restMs > 0) return restMs;
-      this.#become(true, "the API server doesn't respond");
+      const remainingMs = FIRST_READ_TIMEOUT_MS - elapsedMs(this.#startedAt, now);
+      if (remainingMs > 0) return remainingMs;
+      this.#setLeader(true, "the API server doesn't respond");
       return RENEW_MS;
     }
     const holder = holderOf(this.#lease);
     if (holder === this.#identity) {
-      this.#become(true, "it holds the Lease");
-      const restMs = RENEW_MS - elapsedMs(this.#renewedAt, now);
-      return restMs > 0 ? restMs : this.#take(signal);
+      this.#setLeader(true, "it holds the Lease");
+      const remainingMs = RENEW_MS - elapsedMs(this.#renewedAt, now);
+      return remainingMs > 0 ? remainingMs : this.#take(signal);
     }
-    const restMs = EXPIRES_MS - elapsedMs(this.#changedAt, now);
+    const remainingMs = EXPIRES_MS - elapsedMs(this.#changedAt, now);
     const reason = this.#challenge ?? (holder === "" ? "no other controller leads" : undefined);
-    if (reason === undefined && restMs > 0) {
-      this.#become(false, `${holder} leads`);
-      return restMs;
+    if (reason === undefined && remainingMs > 0) {
+      this.#setLeader(false, `${holder} leads`);
+      return remainingMs;
     }
     return this.#take(signal, reason ?? `${holder} hasn't renewed its Lease`);
   }
@@ -141,30 +141,30 @@ export class Leadership implements Leading {
     const { clock, cluster } = this.#ports;
     const lease = this.#lease;
     try {
-      const mine = withHolder(lease ?? { ...LEASE, metadata: PLACE }, this.#identity, clock);
-      this.#see(await (lease ? cluster.replace(mine, signal) : cluster.create(mine, signal)));
+      const claimed = withHolder(lease ?? { ...LEASE, metadata: PLACE }, this.#identity, clock);
+      this.#recordLease(await (lease ? cluster.replace(claimed, signal) : cluster.create(claimed, signal)));
     } catch (error) {
       const isLost = error instanceof ClusterError && (error.code === "conflict" || error.code === "not-found");
       // The watch delivers the conflicting change.
       if (isLost) return RETRY_MS;
       signal.throwIfAborted();
-      this.#become(true, "the API server doesn't respond");
+      this.#setLeader(true, "the API server doesn't respond");
       throw error;
     }
     this.#challenge = undefined;
     this.#renewedAt = clock.now();
-    this.#become(true, reason);
+    this.#setLeader(true, reason);
     return RENEW_MS;
   }
 
-  #see(lease: KubernetesObject | null): void {
+  #recordLease(lease: KubernetesObject | null): void {
     const before = this.#lease?.metadata["resourceVersion"];
     if (lease?.metadata["resourceVersion"] !== before || this.#lease === undefined)
       this.#changedAt = this.#ports.clock.now();
     this.#lease = lease;
   }
 
-  #become(isLeader: boolean, reason: string): void {
+  #setLeader(isLeader: boolean, reason: string): void {
     if (isLeader === this.#isLeader) return;
     this.#isLeader = isLeader;
     this.#ports.log.info(isLeader ? "leading this site" : "standing by", { reason });

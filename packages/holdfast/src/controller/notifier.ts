@@ -2,17 +2,17 @@ import type { Clock } from "../base/index.ts";
 
 /** Wakes a waiting loop early. If no loop is waiting, the next wait returns immediately, so that no notification is lost. */
 export class Notifier {
-  #rung = false;
+  #notified = false;
   #waiting: AbortController | undefined;
 
   notify(): void {
-    this.#rung = true;
+    this.#notified = true;
     this.#waiting?.abort();
   }
 
   /** Resolves after `ms`, after a notification, or when the signal aborts. */
   async wait(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
-    if (!this.#rung && !signal.aborted) {
+    if (!this.#notified && !signal.aborted) {
       const waiting = new AbortController();
       const stop = () => waiting.abort();
       this.#waiting = waiting;
@@ -21,6 +21,6 @@ export class Notifier {
       signal.removeEventListener("abort", stop);
       this.#waiting = undefined;
     }
-    this.#rung = false;
+    this.#notified = false;
   }
 }

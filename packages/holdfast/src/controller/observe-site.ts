@@ -58,11 +58,11 @@ export async function observeSite(
     const began = clock.now();
     // The interval may change during the wait. Probes that were missed while this machine was frozen are skipped.
     for (
-      let restMs = intervalMs();
-      restMs > 0 && !isAborted(signal);
-      restMs = intervalMs() - elapsedMs(began, clock.now())
+      let remainingMs = intervalMs();
+      remainingMs > 0 && !isAborted(signal);
+      remainingMs = intervalMs() - elapsedMs(began, clock.now())
     ) {
-      await sampled.wait(clock, restMs, signal);
+      await sampled.wait(clock, remainingMs, signal);
     }
   }
 }

@@ -17,15 +17,15 @@ export interface Loop {
 export async function repeat(loop: Loop, clock: Clock, log: Log, signal: AbortSignal): Promise<void> {
   const errors = new ErrorLog(loop.name, log);
   while (!signal.aborted) {
-    let restMs = loop.retryMs;
+    let waitMs = loop.retryMs;
     try {
-      restMs = await loop.reconcile(signal);
+      waitMs = await loop.reconcile(signal);
       errors.resolve();
     } catch (error) {
       // Errors caused by our own shutdown are not failures.
       if (!isAborted(signal)) errors.report(error);
     }
-    await loop.notifier.wait(clock, restMs, signal);
+    await loop.notifier.wait(clock, waitMs, signal);
   }
 }
 

@@ -5,7 +5,7 @@ import type { MongodbHello, MongodbReader } from "../ports/index.ts";
 import { Notifier } from "./notifier.ts";
 import type { Loop } from "./repeat.ts";
 
-const LOOK_MS = 2000;
+const POLL_MS = 2000;
 
 /** Reads the state of this site's members of MongoDB replica sets, for `holdfast status`. It decides nothing, because MongoDB elects its own primary. */
 export class ReplicaSetWatch {
@@ -21,15 +21,15 @@ export class ReplicaSetWatch {
     const here = reader === undefined ? [] : found.filter(({ site }) => site === self);
     this.loops = here.map(({ store, host }) => ({
       name: `reading the state of ${store} at ${host}`,
-      retryMs: LOOK_MS,
+      retryMs: POLL_MS,
       notifier: new Notifier(),
       reconcile: async (signal) => {
         const member = { store, host, ...(await stateOf(host, reader, signal)) };
         const isSame = JSON.stringify(this.#members.get(host)) === JSON.stringify(member);
-        if (signal.aborted || isSame) return LOOK_MS;
+        if (signal.aborted || isSame) return POLL_MS;
         this.#members.set(host, member);
         onChange();
-        return LOOK_MS;
+        return POLL_MS;
       },
     }));
   }

@@ -10,7 +10,7 @@ import type { Cluster } from "../ports/index.ts";
  */
 const HEARTBEAT_MS = 10_000;
 /** Delay that combines several changes into one write. */
-const LOOK_MS = 500;
+const BATCH_MS = 500;
 
 /** Reads the status that this controller stored before a restart. Undefined if there is none. */
 export async function readStoredStatus(cluster: Cluster, signal: AbortSignal): Promise<SiteStatus | undefined> {
@@ -41,13 +41,13 @@ export class StatusReporter {
     const stores = status.stores.map((store) => ({ ...store, lag: {}, leaseMs: undefined, position: undefined }));
     const facts = JSON.stringify({ ...status, stores });
     const isDue = this.#writtenAt === undefined || elapsedMs(this.#writtenAt, this.#clock.now()) >= HEARTBEAT_MS;
-    if (facts === this.#written && !isDue) return LOOK_MS;
+    if (facts === this.#written && !isDue) return BATCH_MS;
     const labels = { "app.kubernetes.io/managed-by": "holdfast-controller" };
     const metadata = { ...statusConfigMap, labels };
     const text = JSON.stringify({ ...status, writtenAt: this.#clock.wallTime().toISOString() } satisfies KeptStatus);
     await this.#cluster.apply({ apiVersion: "v1", kind: "ConfigMap", metadata, data: { [statusKey]: text } }, signal);
     this.#written = facts;
     this.#writtenAt = this.#clock.now();
-    return LOOK_MS;
+    return BATCH_MS;
   }
 }

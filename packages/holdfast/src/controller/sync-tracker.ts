@@ -40,10 +40,10 @@ export class SyncTracker {
     if (!sites) return false;
     const before = this.#stores.get(store);
     const now = this.#clock.now();
-    const inStep = sites.filter((site) => isInSync({ primary, syncStandbys }, site));
-    if (before?.primary === primary && inStep.join(" ") === [...before.inSyncSince.keys()].join(" ")) return false;
+    const inSync = sites.filter((site) => isInSync({ primary, syncStandbys }, site));
+    if (before?.primary === primary && inSync.join(" ") === [...before.inSyncSince.keys()].join(" ")) return false;
     const since = (site: SiteName) => (before ? (before.inSyncSince.get(site) ?? now) : ALWAYS);
-    this.#stores.set(store, { primary, inSyncSince: new Map(inStep.map((site) => [site, since(site)])) });
+    this.#stores.set(store, { primary, inSyncSince: new Map(inSync.map((site) => [site, since(site)])) });
     return true;
   }
 
@@ -56,11 +56,11 @@ export class SyncTracker {
 
   /** Returns the time until the next site counts as in sync, or undefined if none is about to. */
   nextChangeMs(): number | undefined {
-    const rests = [...this.#stores.values()].flatMap((observed) =>
+    const waitsMs = [...this.#stores.values()].flatMap((observed) =>
       [...observed.inSyncSince.keys()].map((site) => this.#untilReturnMs(observed, site)),
     );
-    const ahead = rests.filter((restMs) => restMs > 0);
-    return ahead.length === 0 ? undefined : Math.min(...ahead);
+    const pending = waitsMs.filter((waitMs) => waitMs > 0);
+    return pending.length === 0 ? undefined : Math.min(...pending);
   }
 
   #storesAt(site: SiteName): readonly StoreSync[] {

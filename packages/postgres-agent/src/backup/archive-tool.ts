@@ -4,7 +4,7 @@ import { Archiver, type ArchiverParts, type ArchiveSource } from "./archiver.ts"
 import { chooseArchive, findRival, readArchives, type StoredArchive } from "./catalogue.ts";
 import type { ArchiveStatus } from "./contract.ts";
 import { restore, type RestoreParts } from "./restore.ts";
-import { NothingToRestore, type BackupTool, type Restored, type RestoreOrder } from "./tool.ts";
+import { NothingToRestore, type BackupTool, type Restored, type RestoreOptions } from "./tool.ts";
 
 type Parts = RestoreParts & Omit<ArchiverParts, "server">;
 
@@ -40,12 +40,12 @@ export class ArchiveTool implements BackupTool {
     return taking.map(({ name }) => name);
   }
 
-  async restore(order: RestoreOrder): Promise<Restored> {
-    const { moment, from, archive, signal } = order;
+  async restore(options: RestoreOptions): Promise<Restored> {
+    const { moment, from, archive, signal } = options;
     const sources = this.#sources.filter(({ name }) => from === undefined || name === from);
     if (sources.length === 0)
       throw new Error(`this site reads only the targets ${this.#sources.map(({ name }) => name).join(", ")}`);
-    if (order.isRehearsal !== true) await Promise.all(this.#archivers.map((archiver) => archiver.catchUp()));
+    if (options.isRehearsal !== true) await Promise.all(this.#archivers.map((archiver) => archiver.catchUp()));
     const problems: string[] = [];
     const found: (StoredArchive & { readonly name: string })[] = [];
     for (const { name, open } of sources) {
@@ -66,10 +66,10 @@ export class ArchiveTool implements BackupTool {
       const before = moment === undefined ? "" : ` from before ${moment.toISOString()}`;
       throw new NothingToRestore(`there is no backup${before}. \`holdfast backups\` shows what can be restored`);
     }
-    const rival = order.isRehearsal === true ? undefined : findRival(wanted, best, moment);
+    const rival = options.isRehearsal === true ? undefined : findRival(wanted, best, moment);
     if (rival) problems.push(`another database of this store has later changes: see --archive ${rival.id}`);
     try {
-      const restored = await restore(this.#parts, { ...order, ...best });
+      const restored = await restore(this.#parts, { ...options, ...best });
       const warnings = [restored.warning ?? [], problems].flat();
       return { ...restored, target: best.name, warning: warnings.join("; ") || undefined };
     } catch (error) {

@@ -8,7 +8,7 @@ import type { BackupPlan } from "./plan.ts";
 import { valueOf } from "./row-counts.ts";
 import type { Restored } from "./tool.ts";
 
-const LOOK_MS = 250;
+const POLL_MS = 250;
 /** The agent looks for an offer every two seconds. */
 const STOP_WITHIN_MS = 30_000;
 const FINAL_WITHIN_MS = 300_000;
@@ -44,7 +44,7 @@ export async function replaceInPlace(
   const deadline = performance.now() + STOP_WITHIN_MS;
   let replacedAt: number | undefined;
   for (;;) {
-    await sleep(LOOK_MS, undefined, { signal });
+    await sleep(POLL_MS, undefined, { signal });
     // The server is down during the copy.
     const seen = await observe().catch(() => undefined);
     if (seen === undefined) continue;

@@ -41,7 +41,7 @@ export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> 
 
   const volume = new FolderTarget(join(config.dataFolder, "archive"));
   await volume.clean();
-  let heard: { readonly time: Date; readonly at: number } | undefined;
+  let remoteTime: { readonly time: Date; readonly at: number } | undefined;
   let metrics = (): string => "";
   const api = createVolumeServer(
     volume,
@@ -49,7 +49,7 @@ export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> 
     () => config.tls,
     {
       onFailure: (error) => log.error({ error: String(error) }, "the backup volume failed"),
-      onTime: (time) => (heard = { time, at: performance.now() }),
+      onTime: (time) => (remoteTime = { time, at: performance.now() }),
       metrics: () => metrics(),
     },
   );
@@ -77,8 +77,10 @@ export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> 
   log.info({ targets: targets.map(({ name }) => name) }, "keeping backups");
 
   const otherClock = (): Promise<Date | undefined> => {
-    const ageMs = performance.now() - (heard?.at ?? -Infinity);
-    return Promise.resolve(heard && ageMs < CLOCK_FRESH_MS ? new Date(heard.time.getTime() + ageMs) : undefined);
+    const ageMs = performance.now() - (remoteTime?.at ?? -Infinity);
+    return Promise.resolve(
+      remoteTime && ageMs < CLOCK_FRESH_MS ? new Date(remoteTime.time.getTime() + ageMs) : undefined,
+    );
   };
   let prunedAt = performance.now();
   while (!signal.aborted) {

@@ -23,7 +23,7 @@ import type { StoredArchive } from "./catalogue.ts";
 import { compareRows } from "./row-counts.ts";
 import { unsealStream, type Keys } from "./sealing.ts";
 import { sha256 } from "./targets/signature.ts";
-import type { Restored, RestoreOrder } from "./tool.ts";
+import type { Restored, RestoreOptions } from "./tool.ts";
 import { WalFeeder } from "./wal-feeder.ts";
 
 export interface RestoreParts {
@@ -33,7 +33,7 @@ export interface RestoreParts {
   readonly log: Log;
 }
 
-type RestoreRequest = RestoreOrder & StoredArchive;
+type RestoreRequest = RestoreOptions & StoredArchive;
 
 const STOP_WITHIN_MS = 6_000;
 /** PostgreSQL exits with this message if the WAL ends before the requested point in time. */
@@ -233,7 +233,7 @@ async function untilRecovered(
   };
   for (;;) {
     await sleep(50, undefined, { signal });
-    if (!server.lives) throw new Error(server.lastError || "the restored server exited unexpectedly");
+    if (!server.isAlive) throw new Error(server.lastError || "the restored server exited unexpectedly");
     // The server may exit during the query, and then its own last message is the reason.
     const seen = await observe().catch(() => undefined);
     if (seen?.done === true) return { lastCommit: seen.last ?? undefined };

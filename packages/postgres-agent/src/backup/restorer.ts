@@ -19,7 +19,7 @@ interface Parts {
   readonly onChange: () => void;
 }
 
-type RestoreWish = Omit<BackupRequest, "id" | "kind">;
+type RestoreArguments = Omit<BackupRequest, "id" | "kind">;
 
 /** Port of the server in a test restore. It differs from the port of a restored server, because both may run at the same time. */
 const REHEARSAL_PORT = 5433;
@@ -53,13 +53,13 @@ export class Restorer {
   }
 
   /** Starts a server with the data from a point in time, or with the latest data. It replaces an earlier one. */
-  async restore(wish: RestoreWish): Promise<string> {
+  async restore(args: RestoreArguments): Promise<string> {
     return await this.#exclusively(async (signal) => {
-      const toTime = wish.toTime === undefined ? {} : { toTime: wish.toTime };
+      const toTime = args.toTime === undefined ? {} : { toTime: args.toTime };
       try {
         await this.#delete();
         this.#setRestored({ state: "restoring", target: "", ...toTime });
-        return await this.#restore(wish, signal);
+        return await this.#restore(args, signal);
       } catch (error) {
         await this.#delete();
         this.#setRestored({ state: "failed", target: "", ...toTime, message: messageOf(error) });
@@ -68,7 +68,10 @@ export class Restorer {
     });
   }
 
-  async #restore({ toTime, from, archive, replacesLost, inPlace }: RestoreWish, signal: AbortSignal): Promise<string> {
+  async #restore(
+    { toTime, from, archive, replacesLost, inPlace }: RestoreArguments,
+    signal: AbortSignal,
+  ): Promise<string> {
     const { config, plan } = this.#parts;
     const restored = await this.#tool.restore({
       moment: toTime === undefined ? undefined : new Date(toTime),

@@ -12,10 +12,10 @@ export interface BackupTool {
   /** Takes a base backup. Resolves with the names of the targets that have it. */
   takeNow(signal: AbortSignal): Promise<readonly string[]>;
   /** Starts a server with restored data. Throws NothingToRestore if no backup matches the request. */
-  restore(order: RestoreOrder): Promise<Restored>;
+  restore(options: RestoreOptions): Promise<Restored>;
 }
 
-export interface RestoreOrder {
+export interface RestoreOptions {
   /** Point in time to restore. Default: everything in the archive. */
   readonly moment?: Date | undefined;
   /** Name of the target. Default: the one with the newest data. */

@@ -8,7 +8,7 @@ import fetchScript from "./fetch.sh" with { type: "text" };
 import { unseal, type Keys } from "./sealing.ts";
 import type { BackupTarget, StoredObject } from "./targets/target.ts";
 
-const LOOK_MS = 20;
+const POLL_MS = 20;
 /** Number of segments to prefetch. */
 const AHEAD = 3;
 
@@ -68,7 +68,7 @@ export class WalFeeder {
           await rename(`${this.#folder}/next`, result);
           this.#fetchAhead(name, signal);
         }
-        await sleep(LOOK_MS, undefined, { signal }).catch(() => undefined);
+        await sleep(POLL_MS, undefined, { signal }).catch(() => undefined);
       }
     } catch (error) {
       if (!signal.aborted) throw error;

@@ -5,7 +5,7 @@ import type { PeerClusters } from "../../ports/index.ts";
 import { isOutdated, VoterClient } from "./voter-client.ts";
 
 /** Margin above the highest known ballot, so that retrying controllers can't overtake the rebuild. */
-const LEAP = 1000;
+const BALLOT_MARGIN = 1000;
 /** Controllers recreate lost objects at the same time, which can interrupt an attempt once per voter. */
 const ATTEMPTS = 5;
 const CHANGED = "a controller changed it at the same time";
@@ -61,7 +61,7 @@ async function tryToRebuild<T>(
   // Skip the prepare phase. Controllers that retry would get in between the two phases with a higher ballot, and a prepare couldn't find anything new:
   // without a majority, no proposer gets a value accepted.
   const promised = [...read.answers.values()].map(({ state }) => state.promised.n);
-  const ballot: Ballot = { n: Math.max(0, ...promised) + LEAP, by: proposer };
+  const ballot: Ballot = { n: Math.max(0, ...promised) + BALLOT_MARGIN, by: proposer };
   const value = decide(newest(read.answers)?.register.value);
   const known = Object.fromEntries([...read.answers].map(([name, { id }]) => [name, { id, mark: 0 }]));
   const register: Register<T> = { voters: known, value };

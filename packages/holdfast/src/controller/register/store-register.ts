@@ -94,7 +94,8 @@ export class StoreRegister<T> {
       onSilence: () => false,
     });
     const outcome = reading();
-    this.#readTimeoutMs = outcome.kind === "unknown" ? this.#longer(this.#readTimeoutMs) : this.#options.timeoutMs;
+    this.#readTimeoutMs =
+      outcome.kind === "unknown" ? this.#increasedTimeout(this.#readTimeoutMs) : this.#options.timeoutMs;
     return outcome.kind === "unknown" ? { ...outcome, reason: this.#explain(outcome.reason) } : outcome;
   }
 
@@ -120,7 +121,7 @@ export class StoreRegister<T> {
     return { kind: "unknown", reason };
   }
 
-  async #attempt(change: Change<T>, signal: AbortSignal): Promise<ChangeOutcome<T> | Again> {
+  async #attempt(change: Change<T>, signal: AbortSignal): Promise<ChangeOutcome<T> | FailedAttempt> {
     const { voters } = this.#options;
     const began = this.#ports.clock.now();
     const owned = this.#owned;
@@ -153,7 +154,7 @@ export class StoreRegister<T> {
     declined: boolean,
     began: Instant,
     signal: AbortSignal,
-  ): Promise<ChangeOutcome<T> | Again> {
+  ): Promise<ChangeOutcome<T> | FailedAttempt> {
     const done = await this.#run(round, signal);
     const progress = progressOf(done, this.#options.voters);
     if (progress.kind !== "decided") return this.#failed(progress);
@@ -165,18 +166,18 @@ export class StoreRegister<T> {
     return { kind: declined ? "declined" : "changed", value: register.value, began };
   }
 
-  #failed(progress: { readonly kind: string; readonly above?: number; readonly reason?: string }): Again {
+  #failed(progress: { readonly kind: string; readonly above?: number; readonly reason?: string }): FailedAttempt {
     if (progress.above !== undefined) {
       this.#highest = Math.max(this.#highest, progress.above);
       return { kind: "again", reason: "another proposer was faster", isFinal: false };
     }
-    this.#timeoutMs = this.#longer(this.#timeoutMs);
+    this.#timeoutMs = this.#increasedTimeout(this.#timeoutMs);
     const reason = this.#explain(progress.reason ?? "no majority answered in time");
     return { kind: "again", reason, isFinal: true };
   }
 
   /** Busy or distant API servers need more time. With a fixed timeout they might never respond in time. */
-  #longer(timeoutMs: number): number {
+  #increasedTimeout(timeoutMs: number): number {
     return Math.min(2 * timeoutMs, 4 * this.#options.timeoutMs);
   }
 
@@ -261,7 +262,7 @@ export class StoreRegister<T> {
   }
 }
 
-interface Again {
+interface FailedAttempt {
   readonly kind: "again";
   readonly reason: string;
   /** True if voters don't respond, so that an immediate retry is useless. False if another proposer was faster. */

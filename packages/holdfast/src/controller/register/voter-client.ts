@@ -63,10 +63,10 @@ export class VoterClient<T> {
       const object = this.#known ?? (await this.#getOrCreate(cluster, signal));
       this.#known = undefined;
       const state = stateOf<T>(object);
-      const doubt = state.accepted && this.#findProblem(state.accepted.register.value);
-      if (doubt !== undefined)
+      const problem = state.accepted && this.#findProblem(state.accepted.register.value);
+      if (problem !== undefined)
         throw new Error(
-          `the register at ${this.name} was tampered with: ${doubt}. Delete it, and the other voters restore it`,
+          `the register at ${this.name} was tampered with: ${problem}. Delete it, and the other voters restore it`,
         );
       const id = idOf(object);
       const { granted, state: next } = vote(state, request);

@@ -9,9 +9,9 @@ import { Notifier } from "../notifier.ts";
 import type { Loop } from "../repeat.ts";
 import { registerReference } from "./register-object.ts";
 
-const LOOK_MS = 10_000;
+const POLL_MS = 10_000;
 const RETRY_MS = 2000;
-const PATIENCE_MS = 3000;
+const TIMEOUT_MS = 3000;
 
 /**
  * Contacts the other voters regularly, with the credentials that voting uses. While a primary renews its lease, other sites don't contact the voters.
@@ -39,11 +39,11 @@ export class VoterWatch {
           (error: unknown) => contactProblemOf(error, addresses.peering.kubernetesApi?.host ?? name).text,
         );
         const before = this.#contacts.get(name);
-        if (signal.aborted || before?.reason === reason) return reason === "" ? LOOK_MS : RETRY_MS;
+        if (signal.aborted || before?.reason === reason) return reason === "" ? POLL_MS : RETRY_MS;
         const since = clock.wallTime().toISOString();
         this.#contacts.set(name, { reached: reason === "", reason, since });
         onChange();
-        return reason === "" ? LOOK_MS : RETRY_MS;
+        return reason === "" ? POLL_MS : RETRY_MS;
       },
     }));
   }
@@ -65,14 +65,14 @@ export class VoterWatch {
     const asking = peers
       .connect(voter, over.signal)
       .then((cluster) => cluster.get(registerReference(store), over.signal));
-    const late = clock.sleep(PATIENCE_MS, over.signal).then(() => {
-      throw new ClusterError("timeout", `no answer within ${PATIENCE_MS / 1000} s`);
+    const timeout = clock.sleep(TIMEOUT_MS, over.signal).then(() => {
+      throw new ClusterError("timeout", `no answer within ${TIMEOUT_MS / 1000} s`);
     });
     // Ignore the rejection of the promise that loses the race.
-    late.catch(() => undefined);
+    timeout.catch(() => undefined);
     asking.catch(() => undefined);
     try {
-      await Promise.race([asking, late]);
+      await Promise.race([asking, timeout]);
     } finally {
       signal.removeEventListener("abort", stop);
       over.abort();

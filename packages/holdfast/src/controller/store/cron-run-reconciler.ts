@@ -15,9 +15,9 @@ export interface PrimaryView {
   readonly requestContext: { readonly unchangedMs: number };
 }
 
-const REST_MS = 60_000;
+const IDLE_MS = 60_000;
 /** Interval while a run waits, for example during a failover. */
-const LOOK_MS = 250;
+const POLL_MS = 250;
 
 /**
  * Starts cron jobs only at the site of the store's primary. Kubernetes creates each run as a suspended Job at every site of the store. The primary's site
@@ -84,7 +84,7 @@ export class CronRunReconciler {
         if (requestContext.unchangedMs < watchedMs) await cluster.delete(reference, signal);
       }
     }
-    return this.#waiting.size === 0 ? REST_MS : LOOK_MS;
+    return this.#waiting.size === 0 ? IDLE_MS : POLL_MS;
   }
 }
 

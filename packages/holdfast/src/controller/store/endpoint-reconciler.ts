@@ -21,12 +21,12 @@ interface Endpoint {
 }
 
 /** Host names are resolved again at this interval, because DNS changes cause no event. */
-const REST_MS = 60_000;
+const RESYNC_MS = 60_000;
 /**
  * How long the endpoints stay unchanged while a new primary is elected. kube-proxy may apply a second change up to one second after the first, so a
  * single change is faster than two. If the election takes longer, the endpoints are removed, so that clients get an immediate error.
  */
-const CHOOSING_MS = 2_000;
+const ELECTION_GRACE_MS = 2_000;
 
 /** Points the EndpointSlice of a store's `-rw` service at the primary, at this or another site. The service has no selector. */
 export class EndpointReconciler {
@@ -37,7 +37,7 @@ export class EndpointReconciler {
   readonly #ports: { readonly clock: Clock; readonly cluster: Cluster; readonly lookup: AddressLookup };
   /** The last known address in the slice. */
   #current: string | undefined;
-  #choosingSince: Instant | undefined;
+  #noPrimarySince: Instant | undefined;
 
   constructor(
     fleet: ControlledFleet,
@@ -74,26 +74,26 @@ export class EndpointReconciler {
   async reconcile(podAddress: string | undefined, signal: AbortSignal): Promise<number> {
     const { cluster, lookup } = this.#ports;
     const endpoint = this.#endpoint(podAddress);
-    const restMs = endpoint ? 0 : this.#untilEmptiedMs(podAddress);
-    if (endpoint) this.#choosingSince = undefined;
-    if (restMs > 0) return restMs;
+    const remainingMs = endpoint ? 0 : this.#untilEmptiedMs(podAddress);
+    if (endpoint) this.#noPrimarySince = undefined;
+    if (remainingMs > 0) return remainingMs;
     const address = endpoint && (await lookup.lookup(endpoint.host, signal));
     await cluster.apply(this.#slice(address, endpoint?.port ?? POSTGRESQL_PORT), signal);
     this.#current = address;
-    return REST_MS;
+    return RESYNC_MS;
   }
 
   /** Call this while the other replica leads, so that the next wait starts from zero. */
   forget(): void {
-    this.#choosingSince = undefined;
+    this.#noPrimarySince = undefined;
   }
 
   /** Returns 0 if the slice points to this site's own server and that has lost its lease: clients must not read from it as if it were primary. */
   #untilEmptiedMs(podAddress: string | undefined): number {
     const now = this.#ports.clock.now();
-    this.#choosingSince ??= now;
+    this.#noPrimarySince ??= now;
     const mayWait = this.#current !== undefined && (this.#current !== podAddress || this.#place.inheritsLease);
-    return mayWait ? Math.max(0, CHOOSING_MS - elapsedMs(this.#choosingSince, now)) : 0;
+    return mayWait ? Math.max(0, ELECTION_GRACE_MS - elapsedMs(this.#noPrimarySince, now)) : 0;
   }
 
   /** Returns undefined while no site may write. Clients then get an immediate error instead of a connection to an old primary. */

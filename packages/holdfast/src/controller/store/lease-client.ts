@@ -175,8 +175,8 @@ export class LeaseClient {
     if (transition.kind === "renew") return;
     const fields = { store: this.#options.store, term, revision, phase, primary, inSync: syncStandbys.join(" ") };
     const reason = "reason" in transition ? transition.reason : undefined;
-    const loud = ["elect", "abdicate", "drop", "force"].includes(transition.kind);
-    this.#ports.log[loud ? "warn" : "info"](`the lease changed: ${transition.kind}`, { ...fields, reason });
+    const isWarning = ["elect", "abdicate", "drop", "force"].includes(transition.kind);
+    this.#ports.log[isWarning ? "warn" : "info"](`the lease changed: ${transition.kind}`, { ...fields, reason });
   }
 }
 

@@ -17,14 +17,14 @@ export function observeLease(
   onLease: (lease: Lease) => void,
 ): Loop {
   let newest: Lease | undefined;
-  const hear = (lease: Lease) => {
+  const reportUnlessStale = (lease: Lease) => {
     if (newest && isNewer(newest, lease)) return;
     newest = lease;
     onLease(lease);
   };
   return following(
     `watching the lease of ${store}`,
-    (signal, errors) => followOwnVoter(peers, self, store, hear, signal, errors),
+    (signal, errors) => followOwnVoter(peers, self, store, reportUnlessStale, signal, errors),
     log,
   );
 }

@@ -22,18 +22,18 @@ interface OpenRequest {
   readonly answer?: StoreAnswer;
 }
 
-interface Trying {
+interface Attempt {
   readonly id: string;
   readonly since: Instant;
   transition: Transition;
   /** True once the lease mentions the request. */
-  taken: boolean;
+  isInLease: boolean;
 }
 
 /** Without a request there is nothing to do. A new one triggers the loop. */
-const REST_MS = 60_000;
+const IDLE_MS = 60_000;
 /** Interval while a request is in progress. */
-const LOOK_MS = 100;
+const POLL_MS = 100;
 /** If the register can't be changed for this long, the request fails. */
 const GIVE_UP_MS = 10_000;
 
@@ -49,7 +49,7 @@ export class RequestReconciler {
   readonly #ports: { readonly clock: Clock; readonly cluster: Cluster; readonly log: Log };
   #objects: readonly KubernetesObject[] = [];
   /** The request that this controller process has accepted. */
-  #trying: Trying | undefined;
+  #attempt: Attempt | undefined;
   #waiting: { readonly id: string; readonly since: Instant } | undefined;
 
   constructor(
@@ -84,66 +84,66 @@ export class RequestReconciler {
 
   async reconcile(signal: AbortSignal): Promise<number> {
     const open = this.#newest();
-    if (!open) return REST_MS;
-    return open.answer?.state === "accepted" ? this.#carryOn(open, signal) : this.#begin(open, signal);
+    if (!open) return IDLE_MS;
+    return open.answer?.state === "accepted" ? this.#continue(open, signal) : this.#begin(open, signal);
   }
 
   async #begin(open: OpenRequest, signal: AbortSignal): Promise<number> {
     const { request } = open;
-    const step = this.#consider(request);
+    const step = this.#evaluate(request);
     if (step.kind === "wait") {
       const { message } = step;
       if (message !== undefined && !open.answer) await this.#answer(open, { state: "waiting", message }, signal);
-      return LOOK_MS;
+      return POLL_MS;
     }
     if (step.kind !== "try") return this.#end(open, step, signal);
-    if (!(await this.#answer(open, { ...step, state: "accepted" }, signal))) return LOOK_MS;
+    if (!(await this.#answer(open, { ...step, state: "accepted" }, signal))) return POLL_MS;
     const { id } = request;
-    this.#trying = { id, since: this.#ports.clock.now(), transition: step.transition, taken: false };
+    this.#attempt = { id, since: this.#ports.clock.now(), transition: step.transition, isInLease: false };
     return 0;
   }
 
   /** Continues a request that was accepted, by this controller process or an earlier one. */
-  async #carryOn(open: OpenRequest, signal: AbortSignal): Promise<number> {
+  async #continue(open: OpenRequest, signal: AbortSignal): Promise<number> {
     const { request } = open;
-    const trying = this.#trying?.id === request.id ? this.#trying : undefined;
+    const attempt = this.#attempt?.id === request.id ? this.#attempt : undefined;
     const { lease } = this.#target.requestContext;
     const known = lease && requestProgress(request, lease);
     if (known) {
-      if (trying) trying.taken = true;
-      return known.kind === "wait" ? LOOK_MS : this.#end(open, known, signal);
+      if (attempt) attempt.isInLease = true;
+      return known.kind === "wait" ? POLL_MS : this.#end(open, known, signal);
     }
-    if (!lease) return LOOK_MS;
-    if (!trying) {
+    if (!lease) return POLL_MS;
+    if (!attempt) {
       // The previous leader's change may not have reached this replica yet.
-      if (this.#waitedMs(request) < 2 * this.#settings.ttlMs) return LOOK_MS;
+      if (this.#waitedMs(request) < 2 * this.#settings.ttlMs) return POLL_MS;
       const message =
         "the controller restarted before the result was known. Check `holdfast status`, and try again if needed";
       return this.#end(open, { kind: "failed", message }, signal);
     }
-    if (!trying.taken) return this.#try(open, trying, signal);
+    if (!attempt.isInLease) return this.#try(open, attempt, signal);
     const after = progressAfterRemoval(request, lease);
-    return after.kind === "failed" ? this.#end(open, after, signal) : LOOK_MS;
+    return after.kind === "failed" ? this.#end(open, after, signal) : POLL_MS;
   }
 
-  async #try(open: OpenRequest, trying: Trying, signal: AbortSignal): Promise<number> {
+  async #try(open: OpenRequest, attempt: Attempt, signal: AbortSignal): Promise<number> {
     const { request } = open;
-    const lease = await this.#target.change(trying.transition, signal);
+    const lease = await this.#target.change(attempt.transition, signal);
     if (lease) {
-      trying.taken = requestProgress(request, lease) !== undefined;
-      if (trying.taken) return 0;
+      attempt.isInLease = requestProgress(request, lease) !== undefined;
+      if (attempt.isInLease) return 0;
       // The lease changed after the request was evaluated. Evaluate it again.
-      const again = this.#consider(request);
-      if (again.kind === "try") trying.transition = again.transition;
+      const again = this.#evaluate(request);
+      if (again.kind === "try") attempt.transition = again.transition;
       else if (again.kind !== "wait") return this.#end(open, again, signal);
     }
-    if (elapsedMs(trying.since, this.#ports.clock.now()) < GIVE_UP_MS) return LOOK_MS;
+    if (elapsedMs(attempt.since, this.#ports.clock.now()) < GIVE_UP_MS) return POLL_MS;
     const reason = this.#target.requestContext.registerError || "too many concurrent changes";
     const message = `the register could not be changed (${reason}); check \`holdfast status\` before you retry`;
     return this.#end(open, { kind: "failed", message }, signal);
   }
 
-  #consider(request: StoreRequest): ReturnType<typeof evaluateRequest> {
+  #evaluate(request: StoreRequest): ReturnType<typeof evaluateRequest> {
     const context = { ...this.#target.requestContext, waitedMs: this.#waitedMs(request) };
     return evaluateRequest(request, context, this.#settings, this.#objectives, this.#ports.clock.wallTime());
   }
@@ -157,7 +157,7 @@ export class RequestReconciler {
 
   async #end(open: OpenRequest, { kind: state, message, loss }: RequestResult, signal: AbortSignal): Promise<number> {
     const written = await this.#answer(open, { state, message, ...(loss && { loss }) }, signal);
-    return written ? 0 : LOOK_MS;
+    return written ? 0 : POLL_MS;
   }
 
   /** Writes the answer. Returns false if the request object was changed or deleted in the meantime. */
@@ -179,9 +179,9 @@ export class RequestReconciler {
       if (error instanceof ClusterError && (error.code === "conflict" || error.code === "not-found")) return false;
       throw error;
     }
-    const loud = kind === "failover" || state === "failed";
+    const isWarning = kind === "failover" || state === "failed";
     const fields = { store: this.#store.name, request: id, to, asked: reason };
-    log[loud ? "warn" : "info"](`a request for a ${kind} is ${state}: ${message}`, fields);
+    log[isWarning ? "warn" : "info"](`a request for a ${kind} is ${state}: ${message}`, fields);
     return true;
   }
 

@@ -129,7 +129,7 @@ export class StoreLoops {
       notifier: this.#requestsChanged,
       reconcile: async (until) => (leading.isLeader ? this.#requests.reconcile(until) : IDLE_MS),
     };
-    const hearing = following(
+    const requestWatch = following(
       `watching requests for ${this.#store.store.name}`,
       (until, errors) => this.#requests.follow(() => this.#requestsChanged.notify(), until, errors),
       log,
@@ -137,7 +137,7 @@ export class StoreLoops {
     await Promise.all([
       this.#store.run(signal),
       repeat(requests, clock, log, signal),
-      repeat(hearing, clock, log, signal),
+      repeat(requestWatch, clock, log, signal),
       repeat(pod, clock, log, signal),
       repeat(endpoints, clock, log, signal),
       repeat(slice, clock, log, signal),

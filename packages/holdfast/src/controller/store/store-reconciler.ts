@@ -44,11 +44,11 @@ export interface StoreReconcilerPorts extends LeaseClientPorts {
 }
 
 /** Interval while the database changes its role and an election or switchover waits for it. */
-const HURRY_MS = 20;
+const FAST_POLL_MS = 20;
 /** Interval at which a standby's database is observed. */
-const STANDBY_LOOK_MS = 1000;
+const STANDBY_POLL_MS = 1000;
 /** Interval while a standby is joining, because the next transition waits for its progress. */
-const JOINING_LOOK_MS = 50;
+const JOINING_POLL_MS = 50;
 const RETRY_MS = 200;
 
 /**
@@ -69,7 +69,7 @@ export class StoreReconciler {
   /** Start time of the last renewal that reached the database. */
   #inEffectSince: Instant | undefined;
   /** When this replica last acted as leader, and on which version of the lease. */
-  #led: { readonly at: Instant; readonly version: string } | undefined;
+  #lastLed: { readonly at: Instant; readonly version: string } | undefined;
   #place = "";
   #status: StoreStatus;
 
@@ -147,7 +147,7 @@ export class StoreReconciler {
   async run(signal: AbortSignal): Promise<void> {
     const { clock, log } = this.#ports;
     const { name } = this.store;
-    const keeping = {
+    const reconcileLoop = {
       name: `reconciling the store ${name}`,
       retryMs: RETRY_MS,
       notifier: this.#notifier,
@@ -156,12 +156,12 @@ export class StoreReconciler {
     const onLease = (lease: Lease) => {
       if (this.#leases.observe(lease)) this.#notifier.notify();
     };
-    const hearing = following(
+    const voterWatch = following(
       `watching the register of ${name}`,
       (until, errors) => followOwnVoter(this.#ports.peers, this.#settings.self, name, onLease, until, errors),
       log,
     );
-    await Promise.all([repeat(keeping, clock, log, signal), repeat(hearing, clock, log, signal)]);
+    await Promise.all([repeat(reconcileLoop, clock, log, signal), repeat(voterWatch, clock, log, signal)]);
   }
 
   /** Applies a transition that an operator requested. Returns the decided lease, or undefined if it is unknown whether the change was decided. */
@@ -185,7 +185,7 @@ export class StoreReconciler {
         ? await this.#reconcileAsPrimary(lease, signal)
         : await this.#reconcileAsStandby(lease, signal);
     } finally {
-      if (wasLeader) this.#led = this.lease && { at: this.#ports.clock.now(), version: versionOf(this.lease) };
+      if (wasLeader) this.#lastLed = this.lease && { at: this.#ports.clock.now(), version: versionOf(this.lease) };
       this.#updateStatus();
     }
   }
@@ -238,10 +238,10 @@ export class StoreReconciler {
     const { clock } = this.#ports;
     this.#leases.heldSince = this.#inEffectSince = undefined;
     this.#memory = undefined;
-    if (elapsedMs(this.#database.seenAt, clock.now()) >= STANDBY_LOOK_MS) await this.#database.observe(signal);
+    if (elapsedMs(this.#database.seenAt, clock.now()) >= STANDBY_POLL_MS) await this.#database.observe(signal);
     if (!lease) return this.#settings.renewMs;
-    const restMs = this.#overdueMs(lease) - this.#leases.view.unchangedForMs(clock.now());
-    if (restMs > 0) return Math.min(restMs, this.#settings.renewMs);
+    const remainingMs = this.#overdueMs(lease) - this.#leases.view.unchangedForMs(clock.now());
+    if (remainingMs > 0) return Math.min(remainingMs, this.#settings.renewMs);
     if (!this.#couldTakeoverHelp(lease)) return this.#settings.renewMs;
     // #needsRead has just caused a read of all voters, so the lease really wasn't renewed. It isn't just this site's own voter that is stale.
     this.#leading.challenge(`the lease of ${this.store.name} wasn't renewed in time`);
@@ -252,9 +252,9 @@ export class StoreReconciler {
     const { self, renewMs } = this.#settings;
     // The leader lets this lease expire on purpose.
     if (isServing(lease, self) && isDownWithoutStandby(lease, this.#database.state)) return false;
-    if (this.#led?.version !== versionOf(lease)) return true;
+    if (this.#lastLed?.version !== versionOf(lease)) return true;
     // This replica has already tried. It tries again if it can reach a majority, because its successor may have failed too.
-    return this.#leases.registerError === "" && elapsedMs(this.#led.at, this.#ports.clock.now()) >= renewMs;
+    return this.#leases.registerError === "" && elapsedMs(this.#lastLed.at, this.#ports.clock.now()) >= renewMs;
   }
 
   /** Returns how long the lease may be unchanged before this site's leader counts as failed. */
@@ -299,7 +299,7 @@ export class StoreReconciler {
     if (!isServing(current, self)) return 0;
     if (outcome?.kind === "changed") this.#recordRenewal();
     // Avoid a tight loop if voters refuse immediately.
-    if (outcome && outcome.kind !== "changed") return HURRY_MS;
+    if (outcome && outcome.kind !== "changed") return FAST_POLL_MS;
     // The lease is meant to expire, so no renewal is due.
     if (next === undefined) return renewMs;
     return outcome && next.kind !== "renew" ? 0 : this.#requeueAfterMs(current);
@@ -320,8 +320,8 @@ export class StoreReconciler {
     const sinceMs = elapsedMs(this.#leases.heldSince ?? instant(-Infinity), clock.now());
     const untilRenewal = Math.max(0, Math.min(renewMs, renewMs - sinceMs));
     // During a switchover no site can write, so continue as soon as the database is fenced.
-    const hurries = !this.#database.isAsDesired || lease.switchover !== undefined;
-    const pace = hurries ? HURRY_MS : hasJoining(lease) ? JOINING_LOOK_MS : renewMs;
+    const isUrgent = !this.#database.isAsDesired || lease.switchover !== undefined;
+    const pace = isUrgent ? FAST_POLL_MS : hasJoining(lease) ? JOINING_POLL_MS : renewMs;
     return this.#leases.holds(clock.now()) ? Math.min(untilRenewal, pace) : Math.min(renewMs, pace);
   }
 
@@ -338,11 +338,11 @@ export class StoreReconciler {
       watch && this.#rules.nextStandbyTransition(watch, lease, this.#database.state, this.#settings, at, now);
     if (next) {
       const { kind } = await this.#leases.change(next, signal);
-      if (kind !== "unknown") return kind === "changed" ? 0 : HURRY_MS;
+      if (kind !== "unknown") return kind === "changed" ? 0 : FAST_POLL_MS;
     }
-    if (lease.phase === "electing") return this.#database.isAsDesired ? renewMs / 2 : HURRY_MS;
-    const patience = takeoverDelayMs(lease, this.#settings) - this.#leases.view.unchangedForMs(clock.now());
-    return Math.max(1, Math.min(renewMs, patience > 0 ? patience : renewMs));
+    if (lease.phase === "electing") return this.#database.isAsDesired ? renewMs / 2 : FAST_POLL_MS;
+    const untilTakeoverMs = takeoverDelayMs(lease, this.#settings) - this.#leases.view.unchangedForMs(clock.now());
+    return Math.max(1, Math.min(renewMs, untilTakeoverMs > 0 ? untilTakeoverMs : renewMs));
   }
 
   /** Applies the role that follows from the lease immediately, so that fencing is never delayed. */
@@ -358,7 +358,7 @@ export class StoreReconciler {
       await this.#database.observe(signal);
       return;
     }
-    const pace = serves || lease.phase === "electing" ? 0 : STANDBY_LOOK_MS;
+    const pace = serves || lease.phase === "electing" ? 0 : STANDBY_POLL_MS;
     await this.#database.reconcile(
       this.#rules.desiredRole(lease, self, holds),
       holds ? until : undefined,
@@ -386,13 +386,13 @@ export class StoreReconciler {
   #describe(): StoreStatus {
     const { clock } = this.#ports;
     const { heldUntil } = this.#leases;
-    const restMs = heldUntil === undefined ? undefined : Math.max(0, heldUntil - clock.now());
+    const remainingMs = heldUntil === undefined ? undefined : Math.max(0, heldUntil - clock.now());
     return describeStatus({
       name: this.store.name,
       self: this.#settings.self,
       lease: this.#leases.view.lease,
       ttlMs: this.#settings.ttlMs,
-      leaseMs: restMs && Math.round(restMs),
+      leaseMs: remainingMs && Math.round(remainingMs),
       registerError: this.#leases.registerError,
       database: this.#database,
     });

@@ -15,7 +15,7 @@ import type { FailoverSettings } from "./settings.ts";
 /** The TTL is 1, 2, 4 or 8 times the minimum. */
 const LONGEST_STEP = 8;
 /** The TTL leaves room for a renewal that is this many times slower than the slowest recent one. */
-const RESERVE = 1.6;
+const SAFETY_FACTOR = 1.6;
 /** Renewals must be on time for this long, multiplied by the step, before the TTL is shortened. A busy machine has short quiet periods, too. */
 const CALM_MS = 10_000;
 const CALM_MAX_MS = 600_000;
@@ -87,7 +87,7 @@ function currentStep({ keepUntil = {} }: TtlExtension, now: Instant): number {
 }
 
 function stepFor(gapMs: number, { ttlMs, holdMs }: FailoverSettings): number {
-  const neededMs = gapMs * RESERVE + (ttlMs - holdMs);
+  const neededMs = gapMs * SAFETY_FACTOR + (ttlMs - holdMs);
   let step = 1;
   while (step < LONGEST_STEP && step * ttlMs < neededMs) step *= 2;
   return step;

@@ -70,7 +70,7 @@ export function observePrimary(
   const replicas = writes ? database.replicas : [];
   const steppingDown = isSteppingDown(lease);
   // The soak time starts again after a canceled switchover. Otherwise failback would request the next one immediately.
-  const sound = lease.syncStandbys.map(
+  const inSyncEntries = lease.syncStandbys.map(
     (site) => [site, (steppingDown ? undefined : memory.inSyncSince[site]) ?? now] as const,
   );
   // A primary that steps down or restores a backup stops writes on purpose, so only a missing response counts.
@@ -92,7 +92,7 @@ export function observePrimary(
       }),
     isLeaving: database === undefined ? memory.isLeaving === true : database.leaving === true,
     ...(steppingDown && { steppingDownSince: memory.steppingDownSince ?? now }),
-    inSyncSince: Object.fromEntries(sound),
+    inSyncSince: Object.fromEntries(inSyncEntries),
     ttlExtension: memory.ttlExtension ?? initialExtension(lease, settings, now),
   };
 }

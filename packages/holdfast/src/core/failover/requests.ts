@@ -143,9 +143,9 @@ function evaluateFailover(
   if (candidatesOf(lease).includes(to))
     return refused(`${to} is in sync, so it takes over automatically and without data loss if ${primary} fails. Wait`);
   // An election restarts forever if its candidates have lost their data, and each restart resets the age of the lease. So one TTL must be enough.
-  const patience = phase === "serving" ? takeoverDelayMs(lease, settings) : withCurrentTtl(settings, lease).ttlMs;
-  if (unchangedMs < patience) {
-    const waitMs = Math.ceil((patience - unchangedMs) / 1000) * 1000;
+  const expiresAfterMs = phase === "serving" ? takeoverDelayMs(lease, settings) : withCurrentTtl(settings, lease).ttlMs;
+  if (unchangedMs < expiresAfterMs) {
+    const waitMs = Math.ceil((expiresAfterMs - unchangedMs) / 1000) * 1000;
     return refused(
       phase === "serving"
         ? `the lease of ${primary} is still valid. If ${primary} runs, use \`holdfast switchover\`; if it is lost, try again in ${formatDuration(waitMs)}`
@@ -154,20 +154,20 @@ function evaluateFailover(
   }
   if (database?.position === undefined) return refused(`the database of ${to} doesn't report any data`);
   const loss = possibleLoss(lease, to, unchangedMs, settings, now);
-  const { words, isBeyond } = describeLoss(loss, lease, to, rpoMs);
+  const { description, exceedsRpo } = describeLoss(loss, lease, to, rpoMs);
   const missing = [
     ...(acceptDataLoss ? [] : ["--accept-data-loss"]),
-    ...(isBeyond && !beyondRpo ? ["--beyond-rpo"] : []),
+    ...(exceedsRpo && !beyondRpo ? ["--beyond-rpo"] : []),
   ];
-  if (missing.length > 0) return { ...refused(`${words}. To continue anyway, add ${missing.join(" ")}`), loss };
+  if (missing.length > 0) return { ...refused(`${description}. To continue anyway, add ${missing.join(" ")}`), loss };
   const transition: Transition = {
     kind: "force",
     by: to,
     version: versionOf(lease),
     request: id,
-    reason: `${reason}; an operator accepted that ${words}`,
+    reason: `${reason}; an operator accepted that ${description}`,
   };
-  return { kind: "try", transition, message: `${to} takes over: ${words}`, loss };
+  return { kind: "try", transition, message: `${to} takes over: ${description}`, loss };
 }
 
 /** Returns the longest possible period of data loss. It ends when the last known primary had to stop writing. */
@@ -191,17 +191,20 @@ function describeLoss(
   { primary }: Lease,
   to: SiteName,
   rpoMs: number,
-): { readonly words: string; readonly isBeyond: boolean } {
+): { readonly description: string; readonly exceedsRpo: boolean } {
   const lost = `commits that ${primary} acknowledged`;
   const rpo = `the RPO of ${formatDuration(rpoMs)}`;
   if (since === undefined) {
-    const words = `${lost} until ${until} are lost if ${to} doesn't have them; it is unknown whether that is within ${rpo}`;
-    return { words, isBeyond: true };
+    const description = `${lost} until ${until} are lost if ${to} doesn't have them; it is unknown whether that is within ${rpo}`;
+    return { description, exceedsRpo: true };
   }
   const lastedMs = Date.parse(until) - Date.parse(since);
-  const isBeyond = lastedMs > rpoMs;
-  const measure = `${formatDuration(lastedMs)}, ${isBeyond ? "beyond" : "within"} ${rpo}`;
-  return { words: `${lost} from ${since} to ${until} are lost if ${to} doesn't have them (${measure})`, isBeyond };
+  const exceedsRpo = lastedMs > rpoMs;
+  const measure = `${formatDuration(lastedMs)}, ${exceedsRpo ? "beyond" : "within"} ${rpo}`;
+  return {
+    description: `${lost} from ${since} to ${until} are lost if ${to} doesn't have them (${measure})`,
+    exceedsRpo,
+  };
 }
 
 /** Returns the progress of a request that the lease mentions, or undefined if the lease doesn't mention it. */

@@ -270,8 +270,8 @@ function concludeElection(
   const { reports, preferred, kind, reason, request } = election;
   const reporters = Object.keys(reports) as SiteName[];
   const furthest = reporters.reduce((a, b) => (comparePositions(reports[a] ?? "", reports[b] ?? "") >= 0 ? a : b));
-  const favorite = preferred !== undefined && reports[preferred] !== undefined ? preferred : furthest;
-  const winner = comparePositions(reports[favorite] ?? "", reports[furthest] ?? "") >= 0 ? favorite : furthest;
+  const firstChoice = preferred !== undefined && reports[preferred] !== undefined ? preferred : furthest;
+  const winner = comparePositions(reports[firstChoice] ?? "", reports[furthest] ?? "") >= 0 ? firstChoice : furthest;
   const missed = preferred !== undefined && winner !== preferred ? `; ${preferred} wasn't in sync in time` : "";
   const change: PrimaryChange = {
     kind,

@@ -66,7 +66,7 @@ export class Steps {
       prepared: this.#prepared,
       receiving: server.upstream !== undefined,
       // Sessions and restores aren't simulated.
-      uninvited: false,
+      hasForbiddenSessions: false,
       replaceable: false,
       upstream: { kind: this.verdict, reason: "the local data can't follow the upstream" },
     };
