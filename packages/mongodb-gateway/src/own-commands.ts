@@ -16,7 +16,7 @@ interface Asked {
 
 const OK = { ok: 1 } as const;
 const DOCUMENT_BYTES_MAX = 16 * 2 ** 20;
-/** MongoDB 7.0: drivers send nothing newer. */
+/** The gateway reports MongoDB 7.0, so that drivers use no newer features. */
 const VERSION = [7, 0, 0, 0] as const;
 const WIRE_VERSION = 21;
 const INDEX_LOOK_MS = 100;

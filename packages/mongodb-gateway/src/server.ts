@@ -79,7 +79,7 @@ export class Gateway {
         throw new ProtocolError(`the client must connect ${isEncrypted ? "without" : "with"} TLS`);
       await this.#serve(session, stream, socket);
     } catch (error) {
-      // Otherwise the client has disconnected.
+      // Any other error means that the client has disconnected.
       if (error instanceof ProtocolError || isTlsError(error))
         this.#options.log.warn({ reason: (error as Error).message }, "closed a connection");
     } finally {

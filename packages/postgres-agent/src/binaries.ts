@@ -16,7 +16,7 @@ export interface Binaries {
   readonly major: number;
 }
 
-/** Earlier versions have another BASE_BACKUP message format, and lack some of the settings that we write. */
+/** Earlier versions have a different BASE_BACKUP message format, and lack some of the settings that we write. */
 const OLDEST_MAJOR = 16;
 
 /**

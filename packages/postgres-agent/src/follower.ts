@@ -25,7 +25,7 @@ export class Follower {
   readonly rebuild: Rebuild;
   following: Following = { kind: "nobody" };
   verdict: Observed["upstream"] = NOT_EXAMINED;
-  /** What the local data held when it was last examined or replaced. */
+  /** State of the local data when it was last examined or replaced. */
   #own: OwnData | undefined;
   #streamedAt = 0;
   #readersNotBefore = 0;

@@ -91,7 +91,7 @@ export function compareLineage(own: OwnData, upstream: UpstreamData): LineageRes
   return { kind: "follow" };
 }
 
-/** A position in the timeline that a promotion began. */
+/** A WAL position on the timeline that a given promotion created. */
 export interface HistoryPoint {
   readonly promotion: string;
   readonly timeline: number;

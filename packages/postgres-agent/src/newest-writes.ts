@@ -1,8 +1,8 @@
 /** Rules for when the agent may delete its data. The agent and the simulator both run them. */
 
 /**
- * Where else the acknowledged local writes exist. `received`: this server hasn't been primary since it last followed one. Otherwise: the sites that have all
- * of them, which is none after a commit without a standby.
+ * The other sites that have all acknowledged local writes. The list is empty after a commit without a standby. `received` means that this server hasn't been
+ * primary since it last followed one.
  */
 export type NewestWrites = "received" | readonly string[];
 

@@ -11,8 +11,8 @@ export const REPLACED = "holdfast.replaced";
 
 /**
  * Offers restored data to the store's server. The data gets a new database ID, which is returned, and so a new archive. The old archive can then still restore
- * the changes that were undone. `inPlaceOf`: ID of the running database to replace, followed by those that it has replaced, because a site that is
- * away may still have one of them. Without it, only lost data is replaced.
+ * the changes that were undone. `inPlaceOf`: ID of the running database to replace, followed by those that it has replaced, because a site that is offline may
+ * still have one of them. Without it, only lost data is replaced.
  */
 export async function offerReplacement(
   client: Client,

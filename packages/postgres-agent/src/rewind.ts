@@ -11,7 +11,7 @@ import { renderConnection } from "./settings.ts";
 import { examineUpstream, withUpstream } from "./upstream.ts";
 
 export interface RewindRequest extends Pick<CloneRequest, "upstream" | "signal"> {
-  /** Where the server's timeline left the upstream's (lineage.ts). Later local writes are lost, so none of them may have been acknowledged. */
+  /** Where the server's timeline diverged from the upstream's (lineage.ts). Later local writes are lost, so none of them may have been acknowledged. */
   readonly forkedAt: Lsn;
 }
 
@@ -69,7 +69,7 @@ function linkFiles(from: string, to: string): void {
     if (entry.isFile() && !existsSync(join(to, entry.name))) linkSync(join(from, entry.name), join(to, entry.name));
 }
 
-/** Throws if the WAL file is missing from which the server will recover. It would wait for the file forever. */
+/** Throws if the WAL file that recovery starts from is missing. Otherwise the server would wait for it forever. */
 function requireFirstWal(folder: string): void {
   const [, name = "?"] = /\(file (\w+)\)/.exec(readFileSync(join(folder, "backup_label"), "utf8")) ?? [];
   if (!existsSync(join(folder, "pg_wal", name))) throw new Error(`the WAL file ${name} is missing`);

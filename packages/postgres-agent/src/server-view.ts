@@ -15,7 +15,7 @@ export class ServerView {
   #session: Promise<Client> | undefined;
   #seen: { readonly snapshot: Snapshot; readonly at: number; readonly start: number } | undefined;
   #looking: Promise<Snapshot | undefined> | undefined;
-  /** The start of the server that is known to have replayed all WAL on disk (observe.ts). */
+  /** Number of the server start in which it was seen to have replayed all WAL on disk (observe.ts). */
   #readAllOfStart = -1;
   #promotionOfStart = -1;
 

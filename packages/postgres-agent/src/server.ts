@@ -44,7 +44,7 @@ export class PostgresServer {
     return this.#running !== undefined && !this.#running.killed;
   }
 
-  /** Number of starts. Anything observed on one start is invalid for the next. */
+  /** Number of starts. A restart invalidates all earlier observations. */
   get starts(): number {
     return this.#starts;
   }

@@ -49,8 +49,8 @@ export async function createSlot(client: Client, name: string): Promise<void> {
 }
 
 /**
- * Creates a standby's slot that keeps WAL from the same position as another slot. If the primary has created the standby's slot in the meantime
- * (`keepSlots`), that one is used: the copy itself contains the older WAL.
+ * Creates a standby's slot as a copy of another slot, so that it retains the same WAL. Does nothing if the primary has already created it (`keepSlots`). That
+ * is safe, because the cloned data includes the older WAL.
  */
 export async function copySlot(client: Client, from: string, to: string): Promise<void> {
   await unlessCode(

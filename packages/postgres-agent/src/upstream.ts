@@ -84,7 +84,7 @@ export async function isInRecovery(client: Client): Promise<boolean> {
 
 export interface SourceSize {
   readonly bytes: number;
-  /** A high estimate. */
+  /** An estimate that errs on the high side. */
   readonly files: number;
 }
 

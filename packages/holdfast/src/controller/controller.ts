@@ -46,7 +46,7 @@ export interface ControllerPorts {
   readonly log: Log;
 }
 
-/** Timeout for reading the stored status at startup, and then for the leases. DNS answers must not depend on a slow API server. */
+/** How long startup waits for the stored status, and then for the leases. DNS answers must not depend on a slow API server. */
 const RESTORE_MS = 2000;
 const RETRY_MS = 500;
 /** Idle interval. Changes trigger the loops immediately. */
@@ -70,7 +70,7 @@ export class Controller {
   readonly #replicaSets: ReplicaSetWatch;
   readonly #statusChanged = new Notifier();
   readonly #steeringChanged = new Notifier();
-  /** From then on, this replica is ready even without the leases. */
+  /** Time from which this replica reports ready, even if it hasn't read the leases yet. */
   #readyAt = Infinity;
 
   constructor(config: ControllerConfig, ports: ControllerPorts) {

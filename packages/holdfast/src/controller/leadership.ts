@@ -27,14 +27,14 @@ export interface Leading {
   challenge(reason: string): void;
 }
 
-/** For a controller without a second replica. */
+/** Leadership of a controller without a second replica: it is always the leader. */
 export const ALONE: Leading = { isLeader: true, challenge: () => undefined };
 
 /**
  * Elects the replica that renews leases, configures databases and handles operator requests at this site. All replicas probe sites and answer DNS.
  *
  * The election only avoids duplicate work; safety doesn't depend on it. Two active replicas are safe: the register accepts a change only on top of the
- * value that was read, and an agent refuses requests with an older term or revision. So a replica that can't find out who leads becomes active.
+ * value that was read, and an agent refuses requests with an older term or revision. So a replica that can't determine the leader becomes active.
  */
 export class Leadership implements Leading {
   readonly #identity: string;

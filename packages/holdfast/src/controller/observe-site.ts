@@ -5,7 +5,7 @@ import { Notifier } from "./notifier.ts";
 import { isAborted } from "./repeat.ts";
 import type { Prober, ProbeTarget, TimedSample } from "../ports/index.ts";
 
-/** Returns the address that an observer probes: for other sites the one on the private link, for its own site the one that users connect to. */
+/** Returns the address to probe. An observer probes other sites over the private link, and its own site at the address that users connect to. */
 export function probeTarget(
   fleet: ControlledFleet,
   observer: SiteName,

@@ -6,7 +6,7 @@ import type { SiteName } from "../core/spec/index.ts";
 
 /** How long a site must be in sync again before users are sent there. Otherwise a flapping link would move them back and forth. */
 const RETURN_MS = 5000;
-/** For sites that were in sync when this controller started. */
+/** Start time for sites that were already in sync when this controller started. */
 const ALWAYS = instant(-Infinity);
 
 interface StoreSync {
@@ -24,7 +24,7 @@ export class SyncTracker {
   readonly #sitesOf: ReadonlyMap<string, readonly SiteName[]>;
   readonly #stores = new Map<string, StoreSync>();
 
-  /** `stores`: only those with synchronous replication. In others, no standby is ever known to have the latest data. */
+  /** `stores` lists only stores with synchronous replication. Without it, no standby is ever known to have the latest data. */
   constructor(stores: readonly { readonly name: string; readonly sites: readonly SiteName[] }[], clock: Clock) {
     this.#clock = clock;
     this.#sitesOf = new Map(stores.map(({ name, sites }) => [name, sites]));

@@ -79,7 +79,10 @@ export interface Timelines {
   readonly history: readonly TimelineEnd[];
 }
 
-/** After a restore to a time before a promotion, PostgreSQL's history has a timeline that ends before it begins. Its ancestors then end there, too. */
+/**
+ * Limits the end of each timeline to the earliest end of any later one. After a restore to a time before a promotion, PostgreSQL's history contains a timeline
+ * whose end is before its start.
+ */
 export function effectiveEnds(history: readonly TimelineEnd[]): readonly TimelineEnd[] {
   return history.map(({ timeline, end }, index) => ({
     timeline,

@@ -25,7 +25,7 @@ import { whereToStart } from "./wal-start.ts";
 
 /** Times in ticks. A tick is a second, except in tests. */
 const TICKS = {
-  /** How often a site checks if another site archives in its place. */
+  /** How often a site checks whether another site has taken over archiving. */
   relieved: 20,
   retryMax: 5,
   /** How often the archive is read again, to notice objects that were deleted. */
@@ -366,7 +366,7 @@ export class Archiver {
     this.#status = { ...this.#status, ...change };
   }
 
-  /** Without an error, clears the problem. */
+  /** Records a problem, or clears it if there is no error. */
   #setProblem(activity: "wal" | "backup" | "lag", error: unknown): void {
     const known = this.#problems.get(activity);
     const message = error === undefined ? undefined : messageOf(error);

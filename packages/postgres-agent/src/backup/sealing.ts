@@ -35,7 +35,7 @@ export async function seal(content: Uint8Array, { recipients }: Pick<Keys, "reci
 
 export async function sealStream(content: Readable, { recipients }: Pick<Keys, "recipients">): Promise<Readable> {
   const compressed = createGzip({ chunkSize, level: LEVEL });
-  // A failure destroys `compressed`, whose reader reports it.
+  // An error destroys the stream `compressed`, so its reader receives the error.
   pipeline(content, inChunks, compressed).catch(() => undefined);
   if (recipients.length === 0) return compressed;
   const encrypted = await encrypterFor(recipients).encrypt(Readable.toWeb(compressed) as ReadableStream<Uint8Array>);

@@ -27,7 +27,7 @@ export class WalArchive implements WalSink {
   readonly #segment = Buffer.alloc(Number(SEGMENT_BYTES));
   #received: Lsn;
   #stored: Lsn;
-  /** The first partial segment waits, too. Otherwise it could replace a longer one that was stored before a restart. */
+  /** Delay the first partial segment, too. Otherwise it could replace a longer one that was stored before a restart. */
   #storedAt = performance.now();
   #waiting: readonly { readonly end: Lsn; readonly isUrgent: boolean; readonly resolve: () => void }[] = [];
 

@@ -20,7 +20,7 @@ export function whereToStart(wal: readonly StoredObject[], source: WalSource): W
     ...effectiveEnds(source.history).map(({ timeline, end }) => ({ timeline, end: segmentOf(end) })),
     { timeline: source.timeline, end: undefined },
   ];
-  // Several timelines may end within one segment. Only the last one completes it, and its file also contains the beginning.
+  // Several timelines may end within one segment. Only the last timeline's file has the complete segment, including its beginning.
   const timelineOf = (segment: bigint) =>
     chain.find(({ end }) => end !== undefined && end > segment)?.timeline ?? source.timeline;
   const stored = wal.flatMap((object) => parseWalObject(object) ?? []);

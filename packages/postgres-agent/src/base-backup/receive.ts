@@ -24,7 +24,7 @@ export interface BackupEvents {
 
 /**
  * Copies the database of the server that `client` (a replication connection) is connected to into a folder, without WAL (wal-stream.ts).
- * Returns the position up to which the copy needs it.
+ * Returns the WAL position that the copy must replay up to.
  */
 export async function receiveBaseBackup(client: Client, folder: string, events: BackupEvents): Promise<Lsn> {
   const archive = extract();
@@ -57,7 +57,8 @@ export interface ArchiveOptions {
 }
 
 /**
- * Writes the tar archive of a server's data folder into a stream, without WAL. Returns the position up to which it needs it, and PostgreSQL's list of the
+ * Writes the tar archive of a server's data folder into a stream, without WAL. Returns the WAL position that the copy must replay up to, and PostgreSQL's list
+ * of the
  * files with their checksums, which `pg_verifybackup` reads.
  */
 export async function receiveArchive(

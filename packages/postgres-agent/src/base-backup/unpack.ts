@@ -10,7 +10,8 @@ import type { Extract } from "tar-stream";
 const WHOLE_BYTES = 256 * 1024;
 
 /**
- * Unpacks a tar archive of a data folder into an empty folder. Accepts only regular files and folders. Throws if a link or a path leads out of the folder,
+ * Unpacks a tar archive of a data folder into an empty folder. Accepts only regular files and folders. Throws if an entry is a link or its path is outside the
+ * folder,
  * even if the sender is trusted.
  */
 export async function unpack(archive: Extract, folder: string): Promise<void> {

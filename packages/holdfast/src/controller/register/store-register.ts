@@ -78,7 +78,7 @@ export class StoreRegister<T> {
     this.#voters = options.voters.map((name) => new VoterClient(name, options.store, ports.peers, options.findProblem));
   }
 
-  /** Reads from all voters without a ballot, so it doesn't interrupt other proposers. A value reported as decided is certainly decided. */
+  /** Reads from all voters without a ballot, so it doesn't interrupt other proposers. It never reports an undecided value as decided. */
   async read(signal: AbortSignal): Promise<Reading<T>> {
     const { voters } = this.#options;
     const answers = new Map<string, VoteResponse<T>>();
@@ -125,7 +125,7 @@ export class StoreRegister<T> {
     const { voters } = this.#options;
     const began = this.#ports.clock.now();
     const owned = this.#owned;
-    // The promise is used up. A successful round returns a new one.
+    // A promise is valid for one round only. A successful round returns a new one.
     this.#owned = undefined;
     if (owned) {
       const next = change(owned.register.value);
@@ -265,6 +265,6 @@ export class StoreRegister<T> {
 interface FailedAttempt {
   readonly kind: "again";
   readonly reason: string;
-  /** True if voters don't respond, so that an immediate retry is useless. False if another proposer was faster. */
+  /** True if voters don't respond, so that an immediate retry is useless. False after a conflict with another proposer. */
   readonly isFinal: boolean;
 }

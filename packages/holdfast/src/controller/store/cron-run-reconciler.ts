@@ -16,7 +16,7 @@ export interface PrimaryView {
 }
 
 const IDLE_MS = 60_000;
-/** Interval while a run waits, for example during a failover. */
+/** Poll interval while a run is suspended, for example during a failover. */
 const POLL_MS = 250;
 
 /**

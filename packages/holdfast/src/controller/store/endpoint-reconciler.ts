@@ -83,12 +83,15 @@ export class EndpointReconciler {
     return RESYNC_MS;
   }
 
-  /** Call this while the other replica leads, so that the next wait starts from zero. */
+  /** Resets the wait for a new primary. Call this while the other replica is the leader. */
   forget(): void {
     this.#noPrimarySince = undefined;
   }
 
-  /** Returns 0 if the slice points to this site's own server and that has lost its lease: clients must not read from it as if it were primary. */
+  /**
+   * Returns the time until the endpoints are removed. It is 0 if the slice points to this site's own server and the lease is lost: clients must not read from
+   * that server as if it were primary.
+   */
   #untilEmptiedMs(podAddress: string | undefined): number {
     const now = this.#ports.clock.now();
     this.#noPrimarySince ??= now;

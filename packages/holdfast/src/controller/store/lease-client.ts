@@ -37,7 +37,7 @@ export class LeaseClient {
   /** Random ID of this controller process. */
   readonly #nonce: string;
   #proposals = 0;
-  /** When a change last found a lease that another process had written. */
+  /** When this client, while changing the lease, last found a value written by another process. */
   #otherWriterAt = instant(-Infinity);
   readAt: Instant | undefined;
   /** When a majority of the voters was last known to be reachable, from this site or from the primary's. */

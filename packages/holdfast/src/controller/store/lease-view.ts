@@ -38,7 +38,7 @@ export class LeaseView {
   decided(lease: Lease, at: Instant): boolean {
     this.#recordNewest(lease, at);
     const known = this.#decided;
-    // The same numbers with another stamp are a new lease: the first one was lost before it was decided.
+    // A lease with the same numbers but a different stamp is new: the earlier one was lost before it was decided.
     if (known && (isNewer(known, lease) || versionOf(known) === versionOf(lease))) return false;
     this.#decided = lease;
     const newest = this.#newest;

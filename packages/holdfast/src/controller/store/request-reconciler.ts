@@ -9,7 +9,7 @@ import { ClusterError } from "../../ports/index.ts";
 import type { Cluster, KubernetesObject, Log } from "../../ports/index.ts";
 import type { ErrorLog } from "../error-log.ts";
 
-/** The store that requests change. */
+/** The store that operator requests apply to. */
 export interface ChangeableStore {
   readonly requestContext: RequestContext;
   /** Returns the decided lease after the change, or undefined if it is unknown. */
@@ -32,7 +32,7 @@ interface Attempt {
 
 /** Without a request there is nothing to do. A new one triggers the loop. */
 const IDLE_MS = 60_000;
-/** Interval while a request is in progress. */
+/** Poll interval while a request is in progress. */
 const POLL_MS = 100;
 /** If the register can't be changed for this long, the request fails. */
 const GIVE_UP_MS = 10_000;

@@ -49,7 +49,7 @@ function isAlone({ phase, syncStandbys, joining }: Lease): boolean {
 }
 
 export interface TtlExtension {
-  /** For each step of the TTL: until when it is kept. */
+  /** How long each TTL step stays in effect, as an end time per step. */
   readonly keepUntil?: Readonly<Record<number, number>>;
   /** The first and the last late renewal of the latest busy period. */
   readonly busy?: { readonly from: Instant; readonly to: Instant };
@@ -63,7 +63,7 @@ export function initialExtension({ ttlMs = 0 }: Lease, settings: FailoverSetting
 
 /**
  * `gapMs`: time from the start of one renewal until the database received the new expiry from the next one. A machine that has been busy for long will
- * probably stay busy, and has rare stalls far above its usual delays. So it gets a longer TTL, and keeps it for longer.
+ * probably stay busy, and occasionally stalls for much longer than usual. So it gets a longer TTL, and keeps it for longer.
  */
 export function recordDelay(
   extension: TtlExtension,

@@ -45,8 +45,8 @@ export interface Lease {
   /** When commits began to be stored at only one site. Wall time of the primary's site, for display. */
   readonly aloneSince?: string;
   /**
-   * Sites that may lack acknowledged commits, and since when. It gives the size of the data loss if an operator forces a failover to one of them.
-   * `aloneSince` can't give it: with three sites, one may fall behind long before the other does.
+   * Sites that may lack acknowledged commits, and since when. Used to estimate the data loss if an operator forces a failover to one of them. `aloneSince`
+   * isn't enough: with three sites, one may fall behind long before the other does.
    */
   readonly behindSince?: Readonly<Record<string, string>>;
 }
@@ -84,7 +84,7 @@ export interface PrimaryChange {
 
 export type Durability = "replicated" | "local-only" | "blocked";
 
-/** Returns how a commit is protected when it is acknowledged now. */
+/** Returns the durability of new commits under this lease. */
 export function durabilityOf({ syncStandbys, joining }: Pick<Lease, "syncStandbys" | "joining">): Durability {
   if (syncStandbys.length > 0) return "replicated";
   return Object.keys(joining).length > 0 ? "blocked" : "local-only";

@@ -142,7 +142,7 @@ function evaluateFailover(
   if (self !== to) return refused(`a failover to ${to} must be requested at ${to}, not at ${self}`);
   if (candidatesOf(lease).includes(to))
     return refused(`${to} is in sync, so it takes over automatically and without data loss if ${primary} fails. Wait`);
-  // An election restarts forever if its candidates have lost their data, and each restart resets the age of the lease. So one TTL must be enough.
+  // An election restarts forever if its candidates have lost their data, and each restart resets the age of the lease. So during an election, wait for only one TTL.
   const expiresAfterMs = phase === "serving" ? takeoverDelayMs(lease, settings) : withCurrentTtl(settings, lease).ttlMs;
   if (unchangedMs < expiresAfterMs) {
     const waitMs = Math.ceil((expiresAfterMs - unchangedMs) / 1000) * 1000;

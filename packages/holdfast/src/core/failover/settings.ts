@@ -44,7 +44,7 @@ export function failoverSettings(store: PostgresqlStore, self: SiteName): Failov
     aloneTtlMs: Math.max(10 * ttlMs, 10_000),
     holdMs: ttlMs - fenceMarginMs,
     graceMs: Math.min(2 * renewMs + fenceMarginMs, ttlMs),
-    // A killed server restarts within this time. One that can't start doesn't.
+    // Long enough for a killed server to restart, so that only a server that can't start causes a failover.
     abdicateMs: Math.max(2 * ttlMs, 2000),
     stopRenewingAfterMs: Math.max(10 * ttlMs, 30_000),
     reportMs: 2 * ttlMs,

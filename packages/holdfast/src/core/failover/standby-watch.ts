@@ -37,7 +37,7 @@ export function observeStandbys(
     const replica = replicas.find(({ name }) => name === site);
     const flushPosition = replica?.flushPosition;
     const moved = flushPosition !== undefined && flushPosition !== before?.flushPosition;
-    // A standby that is missing from one report hasn't replied.
+    // If a standby is missing from a report, keep its last reply time, so that this doesn't count as a reply.
     const replyTime = replica?.replyTime ?? before?.replyTime;
     const replied = before === undefined || replyTime !== before.replyTime;
     const repliedAt = replied ? now : before.repliedAt;

@@ -139,7 +139,7 @@ function join(lease: Lease, standby: SiteName): Lease | undefined {
 }
 
 function retime(lease: Lease, { ttlMs, isInUse }: Extract<Transition, { kind: "retime" }>): Lease | undefined {
-  // Without a TTL of its own, the lease has the minimum from the fleet file.
+  // If the lease sets no TTL, the minimum from the fleet file applies.
   const agreedMs = lease.ttlMs ?? 0;
   const { shortening } = lease;
   if (ttlMs > agreedMs) return revised(without(lease, "shortening"), { ttlMs });
@@ -184,7 +184,7 @@ function drop(
   return kept.syncStandbys.length > 0 || kept.aloneSince !== undefined ? kept : { ...kept, aloneSince: at };
 }
 
-/** Starts an election. Only a site that has every confirmed commit may do so, and only if the lease is unchanged since it expired. */
+/** Starts an election. Only a site that has every acknowledged commit may do so, and only if the lease is unchanged since it expired. */
 function elect(lease: Lease, { by, version, reason }: Extract<Transition, { kind: "elect" }>): Lease | undefined {
   if (versionOf(lease) !== version) return undefined;
   if (lease.phase === "electing") {

@@ -18,11 +18,11 @@ export interface FaultAnalysisOptions {
 }
 
 const YEAR_MS = 365.25 * 24 * 3_600_000;
-/** Each takes about 30 bytes and a microsecond. */
+/** Maximum size of the decision diagram. Each node takes about 30 bytes and a microsecond. */
 const NODE_LIMIT = 400_000;
 /** Maximum number of sites for which pairs of failures are analysed. More would make the report too long to read, and the diagrams too large. */
 const SITES_MAX = 24;
-/** Starts with the small capabilities: if the diagram exceeds its limit, the others have no prediction. */
+/** Capabilities, smallest first: once the diagram exceeds its limit, the remaining ones get no prediction. */
 const BY_SIZE: readonly Capability[] = ["deploy", "restore", "fail-over", "serve-writes", "serve-reads"];
 
 /** Analyses the fleet file without any other input. For very large fleets, looks only for single points of failure. */

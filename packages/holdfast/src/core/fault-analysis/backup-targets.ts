@@ -6,7 +6,7 @@ import type { Structure } from "./structure.ts";
 import { all } from "./structure.ts";
 
 interface BackupTarget {
-  /** Undefined outside the fleet. */
+  /** The site that stores the backups. Undefined for an external target. */
   readonly at?: SiteName;
   readonly kept: Structure;
 }

@@ -5,7 +5,7 @@ import type { Joint, Pool, Structure } from "./structure.ts";
 
 /** One entry per component, by its index. Components fail independently. */
 export interface PartFigures {
-  /** Must be less than 1: the formulas don't work for components that never work. */
+  /** Must be less than 1, because the formulas are invalid for a component that is always down. */
   readonly unavailability: number;
   /** Number of identical components. */
   readonly count: number;
@@ -150,7 +150,7 @@ class FailureModel {
     }
   }
 
-  /** Starts with the last: functions of late variables are small, and grow by one member at a time. */
+  /** Starts with the last member: functions of later variables are small, and grow by one member at a time. */
   #fold(members: readonly Structure[], start: Node, combine: (a: Node, b: Node) => Node): Node {
     return members.reduceRight((node, member) => combine(this.#build(member), node), start);
   }

@@ -142,7 +142,7 @@ export interface RecoverySum {
   /** Consecutive steps that add up to `totalMs`. */
   readonly terms: readonly RecoveryTerm[];
   readonly totalMs: number;
-  /** Parallel steps that take no longer. */
+  /** Steps that run in parallel and don't add to `totalMs`. */
   readonly meanwhile: readonly RecoveryTerm[];
   /** Undefined if the file has no objective, or none for this failure. */
   readonly objectiveMs?: number;
@@ -150,9 +150,9 @@ export interface RecoverySum {
 }
 
 export interface RecoveryTerm {
-  /** For example `the lease runs out`. */
+  /** Description of the step, for example `the lease expires`. */
   readonly name: string;
   readonly ms: number;
-  /** A path in the fleet file, or the measurement or assumption. */
+  /** Source of the duration: a path in the fleet file, a measurement or an assumption. */
   readonly from: string;
 }

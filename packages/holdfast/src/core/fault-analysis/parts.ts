@@ -14,7 +14,7 @@ export interface NewPart {
   readonly site?: SiteName;
   readonly within?: string;
   readonly count?: number;
-  /** Default other. */
+  /** Product or provider. Default: `other`. */
   readonly make?: Make;
   readonly distributed?: boolean;
 }

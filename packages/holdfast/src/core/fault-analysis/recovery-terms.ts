@@ -8,7 +8,7 @@ import { defaultWriteConcern } from "./write-concern.ts";
 
 const LAB = "measured in the lab, docs/failover.md";
 
-/** Last figure in docs/failover.md: the time after the lease has run out. */
+/** Last figure in docs/failover.md: the time after the lease has expired. */
 const MEASURED = { fenceAndElectMs: 180, promoteMs: 160, reconnectMs: 400 } as const;
 
 /** According to MongoDB's manual, a new primary is elected within 12 s in the median, with the default timeout of 10 s. */
@@ -55,7 +55,7 @@ export function serverTakeoverTerms(fleet: Fleet, store: Store, at: string): rea
 function electionTerms({ links }: Fleet): readonly RecoveryTerm[] {
   const latencyMs = Math.max(0, ...links.map((link) => link.latencyMs ?? 0));
   return [
-    // Two requests with their responses.
+    // Two round trips.
     { name: "two rounds of votes", ms: 4 * latencyMs, from: "links: 4 × the longest latency" },
     { name: "the standby is fenced and elected", ms: MEASURED.fenceAndElectMs, from: LAB },
     { name: "it is promoted", ms: MEASURED.promoteMs, from: LAB },

@@ -48,7 +48,7 @@ class Estimator {
   readonly #view: StoreStructure | undefined;
   /** Users can write at some site, or read if there is no store. */
   readonly #served: Structure;
-  /** The same after an operator has removed the votes of lost members. */
+  /** The same condition after an operator has removed the votes of lost members. */
   readonly #servedByHand: Structure;
   /** Path of the store in the file, for the steps. */
   readonly #at: string;

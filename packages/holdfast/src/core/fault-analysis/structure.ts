@@ -1,7 +1,7 @@
 import { unreachable } from "../../base/index.ts";
 
 /**
- * A Boolean formula that is true while enough components work. It is monotone: another failure never makes it better. Formulas share parts, so
+ * A Boolean formula that is true while enough components work. It is monotone: another failure never turns it from false to true. Formulas share parts, so
  * they are graphs, and algorithms must remember visited nodes.
  */
 export type Structure =

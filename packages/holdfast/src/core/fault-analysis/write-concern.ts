@@ -1,8 +1,8 @@
 import type { MongodbStore } from "../spec/index.ts";
 
 /**
- * Models when MongoDB acknowledges a write. Assumes that applications use `w: majority`, as the sample does: then no acknowledged write is lost
- * with any one place, and arbiters don't acknowledge.
+ * Models when MongoDB acknowledges a write. Assumes that applications use `w: majority`, as the sample does: then the loss of any one place loses no
+ * acknowledged write, and arbiters don't acknowledge.
  */
 
 /**

@@ -38,7 +38,7 @@ export type VoteRequest<T> =
 
 export interface Vote<T> {
   readonly granted: boolean;
-  /** The identical object if nothing changed. */
+  /** The new state. It is the same object as before if nothing changed. */
   readonly state: AcceptorState<T>;
 }
 

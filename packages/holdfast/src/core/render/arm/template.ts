@@ -11,7 +11,7 @@ export interface Template {
 
 export interface Parameter {
   readonly type: "string" | "securestring" | "bool" | "array";
-  /** Description in the template. */
+  /** The parameter's description in the template. */
   readonly about: string;
   /** A value in the parameters file, so that changing it doesn't change the template. */
   readonly value?: unknown;

@@ -1,7 +1,7 @@
 import { membersOf, placedMongodbMembers } from "../../spec/index.ts";
 import type { Fleet, MongodbStore, PlacedMember, SiteName } from "../../spec/index.ts";
 
-/** Mount path of a member's certificate, from the manifests of the family `kubernetes`. */
+/** Mount path of a member's certificate. Must match the manifests in core/render/kubernetes. */
 const TLS = "/etc/mongodb/tls";
 
 /** State of a replica set after the loss of all members at a site. */
@@ -20,8 +20,8 @@ export interface AfterLoss {
 }
 
 /**
- * MongoDB elects a primary with a majority of votes. A write is acknowledged when as many voting members with data have it, or all of them if there
- * are fewer. https://www.mongodb.com/docs/manual/reference/write-concern/#calculating-majority-for-write-concern
+ * MongoDB elects a primary with a majority of votes. A write needs the same number of voting members with data, or all of them if there are fewer.
+ * https://www.mongodb.com/docs/manual/reference/write-concern/#calculating-majority-for-write-concern
  */
 export function afterLossOf(fleet: Fleet, store: MongodbStore, site: SiteName): AfterLoss {
   const members = placedMongodbMembers(fleet, store);

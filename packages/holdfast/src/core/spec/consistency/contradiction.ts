@@ -6,6 +6,6 @@ export interface Contradiction {
   readonly part?: "key";
   readonly message: string;
   readonly hint?: string;
-  /** The other part. */
+  /** The part of the file that `path` conflicts with. */
   readonly other?: { readonly path: Path; readonly message: string };
 }

@@ -69,7 +69,7 @@ export function readDocument(text: string, file: string): Result<SourceDocument,
   return build(document, text, file, lines, documentLimits);
 }
 
-/** Enough for the resource definitions of operators. */
+/** These limits are high enough for the resource definitions of operators. */
 const streamLimits: DocumentLimits = {
   characters: 64_000_000,
   depth: 200,
