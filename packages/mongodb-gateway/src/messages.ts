@@ -50,7 +50,8 @@ export class MessageSplitter {
     while (this.#length >= HEADER_BYTES) {
       const [first = Buffer.alloc(0)] = this.#rest;
       const length = (first.length >= 4 ? first : Buffer.concat(this.#rest)).readInt32LE(0);
-      if (length < HEADER_BYTES || length > bytesMax) throw new ProtocolError(`a message of ${length} bytes`);
+      if (length < HEADER_BYTES || length > bytesMax)
+        throw new ProtocolError(`invalid message length: ${length} bytes`);
       if (this.#length < length) break;
       const whole = this.#rest.length === 1 ? first : Buffer.concat(this.#rest);
       messages.push(whole.subarray(0, length));
@@ -69,14 +70,15 @@ export function parseRequest(message: Buffer): Request {
     if (opCode === OP_QUERY) return parseQuery(id, message);
   } catch (cause) {
     if (cause instanceof ProtocolError) throw cause;
-    throw new ProtocolError("a message that isn't valid BSON", { cause });
+    throw new ProtocolError("the message isn't valid BSON", { cause });
   }
-  throw new ProtocolError(`the operation ${opCode}`);
+  throw new ProtocolError(`unsupported opcode ${opCode}`);
 }
 
 function parseMessage(id: number, message: Buffer): Request {
   const flags = message.readUInt32LE(HEADER_BYTES);
-  if ((flags & REQUIRED_BITS & ~(CHECKSUM_PRESENT | MORE_TO_COME)) !== 0) throw new ProtocolError("an unknown flag");
+  if ((flags & REQUIRED_BITS & ~(CHECKSUM_PRESENT | MORE_TO_COME)) !== 0)
+    throw new ProtocolError("the message has an unknown required flag");
   const end = message.length - ((flags & CHECKSUM_PRESENT) === 0 ? 0 : 4);
   let body: Buffer | undefined;
   let sequence: Buffer | undefined;
@@ -84,14 +86,14 @@ function parseMessage(id: number, message: Buffer): Request {
     const kind = message[at];
     const length = message.readInt32LE(at + 1);
     const section = message.subarray(at + 1, at + 1 + length);
-    if (length < 5 || at + 1 + length > end) throw new ProtocolError("a section that ends after its message");
+    if (length < 5 || at + 1 + length > end) throw new ProtocolError("a section has an invalid length");
     if (kind === 0 && body === undefined) body = section;
     // The length, a zero-terminated name, then the documents.
     else if (kind === 1 && sequence === undefined) sequence = section.subarray(section.indexOf(0, 4) + 1);
-    else throw new ProtocolError("an unexpected section");
+    else throw new ProtocolError("the message has an unexpected section");
     at += 1 + length;
   }
-  if (body === undefined) throw new ProtocolError("a message without a command");
+  if (body === undefined) throw new ProtocolError("the message has no command");
   return {
     ...describe(id, body),
     ...(sequence === undefined ? {} : { sequence }),
@@ -104,7 +106,8 @@ function parseMessage(id: number, message: Buffer): Request {
 function parseQuery(id: number, message: Buffer): Request {
   const nameEnd = message.indexOf(0, HEADER_BYTES + 4);
   const collection = message.toString("utf8", HEADER_BYTES + 4, nameEnd);
-  if (!collection.endsWith(".$cmd")) throw new ProtocolError("a query from before MongoDB 5.1");
+  if (!collection.endsWith(".$cmd"))
+    throw new ProtocolError("legacy queries (removed in MongoDB 5.1) aren't supported");
   return { ...describe(id, message.subarray(nameEnd + 9)), wantsReply: true, legacy: true };
 }
 

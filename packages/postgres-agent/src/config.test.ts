@@ -41,7 +41,7 @@ describe("parseConfig", () => {
     [{ DATABASE_OPTIONS: "lots" }, "DATABASE_OPTIONS has an invalid format"],
     [{ TEMPLATE_CACHE_DIR: "cache" }, "TEMPLATE_CACHE_DIR is not an absolute path: cache"],
     [{ TLS_MODE: "off" }, "TLS_MODE is not require, prefer, allow: off"],
-    [{ TLS_KEY: makeTlsFiles().key }, "the server's certificate belongs to another key"],
+    [{ TLS_KEY: makeTlsFiles().key }, "the server's certificate doesn't match its key"],
     [{ TLS_KEY: "hunter2" }, "the server's certificate, its key or the certificate authority is not in PEM format"],
     [{ OWNER_PASSWORD: "pässword" }, "the password of the owner must contain only printable ASCII characters"],
   ])("rejects %j", (change, problem) => {

@@ -14,7 +14,7 @@ const NOT_STREAMING_MS = 5_000;
 /** Time for the write Service to switch to the new primary. */
 const READERS_AFTER_MS = 2_000;
 const REWOUND_STARTS_MAX = 4;
-const NOT_EXAMINED = { kind: "unknown", reason: "the upstream was not examined yet" } as const;
+const NOT_EXAMINED = { kind: "unknown", reason: "the upstream hasn't been checked yet" } as const;
 
 type Upstream = NonNullable<DesiredDatabase["upstream"]>;
 type Parts = RebuildParts & { readonly memory: MemoryFile; readonly copies: WriteCopies };

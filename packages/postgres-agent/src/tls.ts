@@ -31,7 +31,7 @@ export function problemOf({ certificate, key, authorities }: TlsFiles): string |
   try {
     const [server] = [certificate, authorities].map((pem) => new X509Certificate(pem));
     if (server?.checkPrivateKey(createPrivateKey(key)) !== true)
-      return "the server's certificate belongs to another key";
+      return "the server's certificate doesn't match its key";
     // Also parses the intermediate certificates.
     createSecureContext({ cert: certificate, key });
     return undefined;

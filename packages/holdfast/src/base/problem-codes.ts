@@ -16,7 +16,7 @@ export const problemCodes = {
   "document-too-complex": {
     meaning: "The file exceeds the limits for size, depth or aliases.",
     remedy:
-      "Remove what doesn't belong in the file, and replace aliases by what they refer to. A fleet can't be split into several files.",
+      "Remove unrelated content, and replace aliases with their values. A fleet can't be split into several files.",
   },
   "yaml-syntax": {
     meaning: "The text is not valid YAML or JSON.",
@@ -172,7 +172,7 @@ export const problemCodes = {
     remedy: "Use a site that the message lists.",
   },
   "clusters-unknown": {
-    meaning: "holdfast doesn't know how to reach the clusters of the sites.",
+    meaning: "No kubeconfig contexts were found for the clusters of the sites.",
     remedy:
       "Name the contexts in your kubeconfig like the sites, or use `--context SITE=NAME`. A running lab is found automatically.",
   },
@@ -190,7 +190,7 @@ export const problemCodes = {
       "Deploy the fleet with `holdfast apply`. If it is deployed already, check the pods in the namespace holdfast-system.",
   },
   "cluster-foreign": {
-    meaning: "A context leads to the cluster of another fleet or site. Nothing was changed.",
+    meaning: "A context points to the cluster of another fleet or site. Nothing was changed.",
     remedy: "Set the right context with `--context SITE=NAME`. Each site needs its own cluster.",
   },
   "cluster-refused": {

@@ -211,7 +211,7 @@ it.each(["switchover", "failover", "rebuild-register"])(
     const store = await runCaptured([command, "ratings-mongodb", hubs, "--to", "seattle"]);
     expect([store.exitCode, store.err]).toEqual([2, expect.stringContaining("error[store-unknown]")]);
     const both = await runCaptured([command, "ratings-db", example, "--file", hubs, "--to", "seattle"]);
-    expect([both.exitCode, both.err]).toEqual([2, expect.stringContaining("two fleet files are given")]);
+    expect([both.exitCode, both.err]).toEqual([2, expect.stringContaining("two fleet files were specified")]);
     const { out: help } = await runCaptured([command, "--help"]);
     expect(help).toContain(`Usage: holdfast ${command} <store> [file] --to <site> [options]`);
     expect(help).toMatch(/--to <site> +site that becomes primary \(required\)/);

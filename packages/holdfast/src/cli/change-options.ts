@@ -20,7 +20,7 @@ export interface ChangeOptions {
 const TIMEOUT_MS = 60_000;
 
 export function addChangeOptions(command: Command): Command {
-  return addFileArgument(command.argument("<store>", "store of the fleet file"))
+  return addFileArgument(command.argument("<store>", "name of a store in the fleet file"))
     .usage("<store> [file] --to <site> [options]")
     .requiredOption("--to <site>", "site that becomes primary (required)")
     .option("--reason <text>", "reason, recorded with the change")

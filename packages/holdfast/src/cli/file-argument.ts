@@ -11,6 +11,6 @@ export function addFileArgument(command: Command): Command {
 export function namedFile(argument: string | undefined, options: { readonly file?: string }): string | undefined {
   if (argument === undefined || options.file === undefined || argument === options.file)
     return argument ?? options.file;
-  const message = `two fleet files are given: ${argument}, and ${options.file} with --file`;
-  throw new HoldfastError([{ code: "usage", message, hint: "Give only one of them." }]);
+  const message = `two fleet files were specified: ${argument}, and ${options.file} with --file`;
+  throw new HoldfastError([{ code: "usage", message, hint: "Specify only one of them." }]);
 }

@@ -129,7 +129,7 @@ function ownCluster(
     await requireOwn(cluster, owner, signal);
     const id = await clusterId(cluster, signal);
     const other = siteOfCluster.get(id ?? "") ?? owner.site;
-    if (other !== owner.site) throw clusterShared(other, owner.site, "lead to the same cluster");
+    if (other !== owner.site) throw clusterShared(other, owner.site, "point to the same cluster");
     if (id !== undefined) siteOfCluster.set(id, owner.site);
     isOwn = true;
     return cluster;

@@ -53,7 +53,7 @@ export const recipes: readonly Recipe[] = [
   },
   {
     name: "ratings-web",
-    title: "The page of the ratings sample",
+    title: "The web page of the ratings sample",
     program: "ratings-web",
     ports: ["8080/tcp"],
     folder: "ratings-web",

@@ -129,9 +129,9 @@ export class Leadership implements Leading {
       return remainingMs > 0 ? remainingMs : this.#take(signal);
     }
     const remainingMs = EXPIRES_MS - elapsedMs(this.#changedAt, now);
-    const reason = this.#challenge ?? (holder === "" ? "no other controller leads" : undefined);
+    const reason = this.#challenge ?? (holder === "" ? "there is no leader" : undefined);
     if (reason === undefined && remainingMs > 0) {
-      this.#setLeader(false, `${holder} leads`);
+      this.#setLeader(false, `${holder} is the leader`);
       return remainingMs;
     }
     return this.#take(signal, reason ?? `${holder} hasn't renewed its Lease`);

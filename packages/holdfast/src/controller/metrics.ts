@@ -33,7 +33,7 @@ export function renderMetrics(status: SiteStatus, probes: ProbeCounter, answers:
       ...figures.map(([site, { ok }]) => [{ site, result: "ok" }, ok] as const),
       ...figures.map(([site, { failed }]) => [{ site, result: "failed" }, failed] as const),
     ]),
-    family("holdfast_probe_seconds_sum", "counter", "Time that probes of a site took.", [
+    family("holdfast_probe_seconds_sum", "counter", "Duration of the probes of a site.", [
       ...figures.map(([site, { secondsSum }]) => [{ site }, secondsSum] as const),
     ]),
     family("holdfast_site_verdict", "gauge", "1 for this observer's verdict on a site, 0 for the others.", [

@@ -119,9 +119,7 @@ export class SiteProcess {
         resolve(reason);
       };
       child.once("error", (error) => settle(error.message));
-      child.once("exit", (code, signal) =>
-        settle(`stopped during its start (${signal ?? `exit code ${code ?? "?"}`})`),
-      );
+      child.once("exit", (code, signal) => settle(`stopped during startup (${signal ?? `exit code ${code ?? "?"}`})`));
       if (child.stdout === null) {
         settle("has no output");
         return;

@@ -47,7 +47,7 @@ export function makeRunnable(fleet: Fleet, { images, mongod }: Available): Runna
           ]),
       ...(fleet.addons.install.length === 0
         ? []
-        : ["the fleet's add-ons aren't installed, because the lab has an ingress of its own"]),
+        : ["the fleet's add-ons aren't installed, because the lab has its own ingress"]),
     ],
   };
 }

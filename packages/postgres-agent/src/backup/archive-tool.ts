@@ -35,7 +35,7 @@ export class ArchiveTool implements BackupTool {
 
   async takeNow(signal: AbortSignal): Promise<readonly string[]> {
     const taking = this.#archivers.filter(({ status }) => status.relieved !== true);
-    if (taking.length === 0) throw new Error("another site's server is backed up in place of this one");
+    if (taking.length === 0) throw new Error("backups are taken from another site's server instead of this one");
     await Promise.all(taking.map((archiver) => archiver.takeNow(signal)));
     return taking.map(({ name }) => name);
   }

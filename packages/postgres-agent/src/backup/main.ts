@@ -74,7 +74,7 @@ export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> 
   const status = () => ({ targets: tool.status, ...restorer.status });
   metrics = () => renderMetrics(plan.store, status());
   const running = tool.run(signal);
-  log.info({ targets: targets.map(({ name }) => name) }, "keeping backups");
+  log.info({ targets: targets.map(({ name }) => name) }, "the backup program has started");
 
   const otherClock = (): Promise<Date | undefined> => {
     const ageMs = performance.now() - (remoteTime?.at ?? -Infinity);

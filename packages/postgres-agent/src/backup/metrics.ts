@@ -10,7 +10,7 @@ export function renderMetrics(
   const own = targets.filter(({ relieved }) => relieved !== true);
   const seconds = (time: string): number => Date.parse(time) / 1_000;
   return [
-    family("holdfast_backup_archived_seconds", "Time until which everything that was committed is archived.", [
+    family("holdfast_backup_archived_seconds", "Time up to which all commits are archived.", [
       ...own.map(({ target, archivedUntil }): Sample => [
         { store, target },
         archivedUntil === undefined ? 0 : seconds(archivedUntil),

@@ -162,7 +162,7 @@ async function unpackBackup(
   async function* read(): AsyncGenerator<Buffer> {
     for (const part of parts) {
       const content = await target.get(`base/${id}/${part.name}`, signal);
-      if (content === undefined) throw new DamagedBackup(`the backup ${id} lacks its part ${part.name}`);
+      if (content === undefined) throw new DamagedBackup(`the backup ${id} is incomplete: ${part.name} is missing`);
       if (sha256(content) !== part.sha256)
         throw new DamagedBackup(`the backup ${id} is damaged: ${part.name} was changed`);
       yield content;

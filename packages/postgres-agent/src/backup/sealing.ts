@@ -79,7 +79,7 @@ export async function unsealStream(name: string, content: Readable, keys: Pick<K
 function explainKey(error: unknown): never {
   if (!String(error).includes("no identity matched")) throw error;
   const hint = "Add the old key as a second line of age-identity in the Secret STORE-backup, and delete the backup pod";
-  throw new Error(`the backup is encrypted for another key. ${hint}`, { cause: error });
+  throw new Error(`the backup is encrypted with a different key. ${hint}`, { cause: error });
 }
 
 function encrypterFor(recipients: readonly string[]): Encrypter {

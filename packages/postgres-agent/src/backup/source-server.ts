@@ -25,7 +25,7 @@ export async function ensureSlot(client: Client, name: string): Promise<Lsn> {
   if (found?.status === "lost") await dropSlot(client, name);
   if (found === undefined || found.status === "lost") await createSlot(client, name);
   const kept = parseLsn((await look())?.kept ?? "");
-  if (kept === undefined) throw new Error(`the slot ${name} keeps no WAL`);
+  if (kept === undefined) throw new Error(`the slot ${name} retains no WAL`);
   return kept;
 }
 

@@ -65,7 +65,7 @@ export class StatusExchange {
     } catch (error) {
       this.#isChanged = true;
       if (this.#lastError === "")
-        this.#log.warn({ error: String(error) }, "can't exchange the status with the cluster");
+        this.#log.warn({ error: String(error) }, "can't read requests from the cluster or write the status");
       this.#lastError = String(error);
     }
   }

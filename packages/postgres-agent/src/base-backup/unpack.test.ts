@@ -57,9 +57,9 @@ describe("unpack", () => {
   });
 
   it.each<[Entry, RegExp]>([
-    [{ name: "../outside" }, /leads out/],
-    [{ name: "base/../../outside" }, /leads out/],
-    [{ name: "/outside" }, /leads out/],
+    [{ name: "../outside" }, /is outside the data folder/],
+    [{ name: "base/../../outside" }, /is outside the data folder/],
+    [{ name: "/outside" }, /is outside the data folder/],
     [{ name: "pg_tblspc/1", type: "symlink", linkname: "/etc" }, /neither a file nor a folder/],
     [{ name: "hard", type: "link", linkname: "/etc/passwd" }, /neither a file nor a folder/],
     [{ name: "device", type: "character-device" }, /neither a file nor a folder/],

@@ -33,7 +33,7 @@ export async function unpack(archive: Extract, folder: string): Promise<void> {
 function safeParts(name: string): readonly string[] {
   const parts = name.split("/").filter((part) => part !== "" && part !== ".");
   if (name.startsWith("/") || name.includes("\0") || parts.includes("..")) {
-    throw new Error(`base backup: "${name}" leads out of the data folder`);
+    throw new Error(`base backup: "${name}" is outside the data folder`);
   }
   return parts;
 }

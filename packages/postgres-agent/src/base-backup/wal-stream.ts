@@ -125,7 +125,7 @@ export class WalStream {
   }
 
   async #write(start: Lsn, bytes: Buffer): Promise<void> {
-    if (start !== this.#written) throw new Error("WAL stream: a part is missing");
+    if (start !== this.#written) throw new Error("WAL stream: the received WAL isn't contiguous");
     await this.#sink.write(start, bytes);
     this.#written += BigInt(bytes.length);
     this.#notify();

@@ -124,7 +124,7 @@ function outputOf(program: "helm" | "kustomize", key: string, result: ProgramRes
       return result.output;
     case "missing": {
       const or = program === "kustomize" ? " or kubectl" : "";
-      const message = `this needs the program ${program}${or}, which isn't on the PATH`;
+      const message = `${program}${or} is required, but isn't on the PATH`;
       throw new PackageError("kind", message, { hint: `Install ${program}.` });
     }
     case "failed": {

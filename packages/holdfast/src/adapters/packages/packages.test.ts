@@ -55,7 +55,7 @@ describe("readManifests", () => {
       "spec.template.spec.containers[0].env[0].value: expected string",
       11,
     ],
-    ["an alias that never ends", "a: 1\nb: &b\n  - *b\n", "after its aliases are replaced", 3],
+    ["an alias that never ends", "a: 1\nb: &b\n  - *b\n", "after its aliases are expanded", 3],
     ["an unknown alias", "a: *b", 'no anchor "&b"', 1],
     ["too many aliases", `a: &a b\nc: [${"*a,".repeat(1_001)}]`, "more than 1000 aliases", 2],
     ["aliases of aliases", bomb(), "alias", 2],

@@ -17,7 +17,7 @@ interface Options {
 const TIMEOUT_MS = 3_600_000;
 
 export const register: Register = (command, terminal) => {
-  addFileArgument(command.argument("<store>", "store of the fleet file"))
+  addFileArgument(command.argument("<store>", "name of a store in the fleet file"))
     .addOption(
       new Option("--timeout <duration>", "how long to wait; the backup continues after the timeout")
         .argParser(parseTimeout)

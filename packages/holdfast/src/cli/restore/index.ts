@@ -16,7 +16,7 @@ interface Options extends RestoreOptions {
 }
 
 export const register: Register = (command, terminal) => {
-  addFileArgument(command.argument("<store>", "store of the fleet file"))
+  addFileArgument(command.argument("<store>", "name of a store in the fleet file"))
     .option(
       "--to-time <time>",
       "restore the data as of this time, for example 2026-12-18T14:59:59Z (default: latest archived data)",

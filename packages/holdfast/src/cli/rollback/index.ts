@@ -52,7 +52,7 @@ async function earlierSites(
     const message = number === undefined ? "there is no earlier revision" : `there is no revision ${number}`;
     const hint =
       all.length === 0
-        ? "Nothing was applied yet."
+        ? "Nothing has been applied yet."
         : `Available revisions: ${all.join(", ")}. See \`holdfast history\`.`;
     throw new HoldfastError([{ code: "revision-unknown", message, hint }]);
   }

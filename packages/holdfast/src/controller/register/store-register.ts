@@ -169,7 +169,7 @@ export class StoreRegister<T> {
   #failed(progress: { readonly kind: string; readonly above?: number; readonly reason?: string }): FailedAttempt {
     if (progress.above !== undefined) {
       this.#highest = Math.max(this.#highest, progress.above);
-      return { kind: "again", reason: "another proposer was faster", isFinal: false };
+      return { kind: "again", reason: "conflict with a concurrent proposal", isFinal: false };
     }
     this.#timeoutMs = this.#increasedTimeout(this.#timeoutMs);
     const reason = this.#explain(progress.reason ?? "no majority answered in time");

@@ -77,7 +77,7 @@ export class CronRunReconciler {
         const { name, namespace } = job.metadata;
         const metadata = { name, ...(namespace !== undefined && { namespace }) };
         await cluster.apply({ apiVersion: "batch/v1", kind: "Job", metadata, spec: { suspend: false } }, signal);
-        log.info(`starting the job ${name}: the primary of ${this.#store} is here`);
+        log.info(`starting the job ${name}: this site is the primary of ${this.#store}`);
       } else if (remotePrimary !== undefined) {
         this.#leaseKnownAt ??= now;
         const watchedMs = Math.min(elapsedMs(since, now), elapsedMs(this.#leaseKnownAt, now));

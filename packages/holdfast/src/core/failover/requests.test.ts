@@ -56,12 +56,12 @@ describe("a request for a switchover", () => {
     {
       when: "another switchover is in progress",
       lease: asked,
-      is: "refused: a switchover to portland is in progress. Try again when it has ended",
+      is: "refused: a switchover to portland is in progress. Try again when it has finished",
     },
     {
       when: "an election is in progress",
       lease: electing(),
-      is: "refused: an election is in progress. Try again when it has ended",
+      is: "refused: an election is in progress. Try again when it has finished",
     },
     {
       when: "the register can't be read",
@@ -112,24 +112,24 @@ describe("a request for a failover", () => {
     {
       when: "the site is in sync",
       lease: serving(),
-      is: "refused: portland is in sync, so it takes over automatically and without data loss if seattle fails. Wait",
+      is: "refused: portland is in sync, so it takes over automatically and without data loss if seattle fails. Wait for the automatic failover",
     },
     {
       when: "the site is a candidate of an election",
       lease: electing(),
-      is: "refused: portland is in sync, so it takes over automatically and without data loss if seattle fails. Wait",
+      is: "refused: portland is in sync, so it takes over automatically and without data loss if seattle fails. Wait for the automatic failover",
     },
     {
       when: "an election among other sites is in progress",
       lease: electing({ candidates: [seattle, tacoma] }),
       observed: { unchangedMs: 999 },
-      is: "refused: an election among seattle, tacoma is in progress, which loses no data. Wait",
+      is: "refused: an election among seattle, tacoma is in progress and will lose no data. Wait for it to finish",
     },
     {
       when: "an election waits for an extended lease to expire",
       lease: electing({ candidates: [seattle, tacoma], awaitsExpiry: true }, { ttlMs: 8000 }),
       observed: { unchangedMs: 7999 },
-      is: "refused: an election among seattle, tacoma is in progress, which loses no data. Wait",
+      is: "refused: an election among seattle, tacoma is in progress and will lose no data. Wait for it to finish",
     },
     {
       when: "it has no data",

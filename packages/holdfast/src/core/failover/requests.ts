@@ -106,8 +106,8 @@ function evaluateSwitchover(
   self: SiteName,
 ): RequestStep {
   const { phase, primary, switchover, syncStandbys } = lease;
-  if (phase === "electing") return refused("an election is in progress. Try again when it has ended");
-  if (switchover) return refused(`a switchover to ${switchover.to} is in progress. Try again when it has ended`);
+  if (phase === "electing") return refused("an election is in progress. Try again when it has finished");
+  if (switchover) return refused(`a switchover to ${switchover.to} is in progress. Try again when it has finished`);
   if (!canSwitchOver(lease, to)) {
     const inSync = syncStandbys.length === 0 ? "No site is in sync" : `In sync: ${syncStandbys.join(", ")}`;
     return refused(
@@ -141,7 +141,9 @@ function evaluateFailover(
   const { phase, primary } = lease;
   if (self !== to) return refused(`a failover to ${to} must be requested at ${to}, not at ${self}`);
   if (candidatesOf(lease).includes(to))
-    return refused(`${to} is in sync, so it takes over automatically and without data loss if ${primary} fails. Wait`);
+    return refused(
+      `${to} is in sync, so it takes over automatically and without data loss if ${primary} fails. Wait for the automatic failover`,
+    );
   // An election restarts forever if its candidates have lost their data, and each restart resets the age of the lease. So during an election, wait for only one TTL.
   const expiresAfterMs = phase === "serving" ? takeoverDelayMs(lease, settings) : withCurrentTtl(settings, lease).ttlMs;
   if (unchangedMs < expiresAfterMs) {
@@ -149,7 +151,7 @@ function evaluateFailover(
     return refused(
       phase === "serving"
         ? `the lease of ${primary} is still valid. If ${primary} runs, use \`holdfast switchover\`; if it is lost, try again in ${formatDuration(waitMs)}`
-        : `an election among ${candidatesOf(lease).join(", ")} is in progress, which loses no data. Wait`,
+        : `an election among ${candidatesOf(lease).join(", ")} is in progress and will lose no data. Wait for it to finish`,
     );
   }
   if (database?.position === undefined) return refused(`the database of ${to} doesn't report any data`);

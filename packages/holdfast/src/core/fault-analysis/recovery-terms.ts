@@ -38,7 +38,7 @@ function resolversForget({ ttlSeconds }: Fleet["traffic"]): RecoveryTerm {
 /** Time until a server at another site is primary and the application has connected to it. */
 export function siteTakeoverTerms(fleet: Fleet, store: Store, at: string): readonly RecoveryTerm[] {
   return store.engine === "postgresql"
-    ? [{ name: "the lease runs out", ms: store.lease.ttlMs, from: `${at}.lease.ttl` }, ...electionTerms(fleet)]
+    ? [{ name: "the lease expires", ms: store.lease.ttlMs, from: `${at}.lease.ttl` }, ...electionTerms(fleet)]
     : mongodbElection(store, at);
 }
 

@@ -33,7 +33,7 @@ export function delegationZone(fleet: Fleet): string | undefined {
   const servers = nameServers(fleet);
   const lines = [
     `; Delegates ${zone} to the sites' own DNS servers. Add this to the zone ${parentZone(zone) ?? "above"}.`,
-    ...(servers.length === 0 ? ["; Nothing to delegate to yet: no site has addresses.dns in the fleet file."] : []),
+    ...(servers.length === 0 ? ["; No name servers yet: no site has addresses.dns in the fleet file."] : []),
     ...servers.map(({ name }) => `${zone}. ${DELEGATION_TTL_SECONDS} IN NS ${name}.`),
     ...servers.flatMap(({ name, address }) =>
       address === undefined ? [] : [`${name}. ${DELEGATION_TTL_SECONDS} IN A ${address}`],

@@ -26,7 +26,7 @@ export function locksTemplate(place: HubPlace, planned: PlannedNetwork): Templat
         place,
         "Microsoft.Network/virtualNetworkGateways",
         "vpnGatewayName",
-        "A new one would get another public address.",
+        "A recreated gateway would get a different public address.",
       ),
     ],
   };

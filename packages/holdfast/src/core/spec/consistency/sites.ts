@@ -51,7 +51,7 @@ function contains(outer: string, inner: string): boolean {
 function outside(path: Path, other: Path): Contradiction {
   return {
     path,
-    message: "this is outside its range",
+    message: "this value is outside the address range that must contain it",
     other: { path: other, message: "the range" },
   };
 }
@@ -67,7 +67,7 @@ function* checkLinks({ links }: Fleet): Iterable<Contradiction> {
     else
       yield {
         path,
-        message: "these two are already linked",
+        message: "there is already a link between these two places",
         other: { path: ["links", earlier, "between"], message: "the first link" },
       };
   }

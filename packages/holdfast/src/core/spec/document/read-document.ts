@@ -176,7 +176,7 @@ class Reading {
     if (this.#nodes > this.#limits.nodes || path.length > this.#limits.depth) {
       if (!this.problems.some((problem) => problem.code === "document-too-complex")) {
         this.problems.push(
-          tooComplex("the document is too large or too deep after its aliases are replaced", this.#positionOf(node)),
+          tooComplex("the document is too large or too deep after its aliases are expanded", this.#positionOf(node)),
         );
       }
       return null;
@@ -306,7 +306,7 @@ class BoundedLexemes implements Iterable<string> {
     for (const lexeme of new Lexer().lex(this.#text)) {
       // Byte order marks, and markers of the lexer for documents and scalars, which aren't part of the text.
       if (lexeme !== "\u0002" && lexeme !== "\u0018" && lexeme !== "\u001f") {
-        if (++count > limits.lexemes) this.excess = { message: "the document has too many parts", offset };
+        if (++count > limits.lexemes) this.excess = { message: "the document has too many YAML tokens", offset };
         if (lexeme === "[" || lexeme === "{") flow += 1;
         else if (lexeme === "]" || lexeme === "}") flow -= 1;
         else if (lexeme === "-" || lexeme === "?") indicators += 1;
@@ -360,7 +360,7 @@ function syntaxProblem(message: string, at: SourcePosition, hint?: string): Prob
 function tooComplex(
   message: string,
   at: SourcePosition,
-  hint = "A fleet file doesn't need that. Remove what doesn't belong in the file, and replace aliases by what they refer to.",
+  hint = "Simplify the file: remove unrelated content, and replace aliases with their values.",
 ): Problem {
   return { code: "document-too-complex", message, hint, at };
 }
