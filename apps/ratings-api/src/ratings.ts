@@ -25,7 +25,7 @@ export interface ThemedSite {
 export interface Rating {
   readonly id: string;
   readonly itemId: string;
-  /** 0 to 5. */
+  /** Number of stars, from 0 to 5. */
   readonly rating: number;
   /** Personal data: stored if the client sends it, but never logged or used in metrics. */
   readonly raterIp: string | null;

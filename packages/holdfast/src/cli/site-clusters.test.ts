@@ -143,7 +143,9 @@ it("says what the lab leaves out of a plan, and at once when the lab can't follo
   };
   const ownImage = ["image: holdfast.example/ratings-api:0.1.0", "image: registry.example/shop:1"] as const;
   const standIn = await plan(editText(text, [ownImage]));
-  expect(standIn).toContain("In this lab, a placeholder page runs for ratings-api, so changes to it don't show");
+  expect(standIn).toContain(
+    "In this lab, a placeholder page runs for ratings-api, so changes to its code have no effect",
+  );
   expect(standIn).toContain("error[sites-unreachable]");
   const program = "lab:\n  images: { registry.example/shop: { command: [node, shop.js] } }\n";
   const outdated = await plan(editText(text, [ownImage, ["\nlab:\n", `\n${program}`]]));

@@ -3,7 +3,7 @@ import type { Component, Fleet, MongodbStore } from "../core/spec/index.ts";
 
 /**
  * Replaces a MongoDB store by one `mongod` at the first site, without users and certificates. Clients get a plain connection string in their
- * configuration instead of a Secret. Addresses are those that the viewing site uses.
+ * configuration instead of a Secret. `fleet` has the addresses as seen from the client's site.
  */
 export function connectToSingleMongodb(fleet: Fleet): Fleet {
   const uris = new Map(

@@ -43,7 +43,7 @@ export function makeRunnable(fleet: Fleet, { images, mongod }: Available): Runna
       ...(replaced.length === 0
         ? []
         : [
-            `a placeholder page runs for ${replaced.map(({ name }) => name).join(", ")}, so changes to it don't show in the lab; to run your own program, set its command under lab.images`,
+            `a placeholder page runs for ${replaced.map(({ name }) => name).join(", ")}, so changes to its code have no effect here; to run your own program, set its command under lab.images`,
           ]),
       ...(fleet.addons.install.length === 0
         ? []

@@ -36,7 +36,7 @@ export function weakPointsOf(analysis: FaultAnalysis) {
     return own.some(({ id }) => forUsers.has(id)) ? "single" : "reserve";
   };
 
-  /** Data centres aren't drawn as boxes: their sites show them. */
+  /** Returns the IDs of the components that contain a site. Data centres have no box in the picture, so they are shown on their sites. */
   const around = (site: string): Set<string> => {
     const ids = new Set<string>();
     for (const component of analysis.components) {

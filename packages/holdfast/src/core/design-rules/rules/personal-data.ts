@@ -5,7 +5,7 @@ export const personalData: DesignRule = {
   severity: "error",
   requirements: ["R4", "R5", "R6"],
   asks: "Personal data stays on premises: no site, backup or monitoring service in a public cloud receives it.",
-  why: "Protecting this data is often the reason for running on premises. Data that has left can't be taken back.",
+  why: "Protecting this data is often the reason for running on premises. Once data has been sent to a public cloud, that can't be undone.",
   example: { broken: "personalFields: []", fixed: "personalFields: [raterIp, userIp]" },
   *check({ sites, stores, backups, monitoring }) {
     const personal = new Set(stores.filter((store) => store.personalData).map((store) => store.name));

@@ -148,7 +148,7 @@ function* checkAnswers({ sites, traffic }: Fleet): Iterable<Violation> {
     if (twin !== undefined) {
       yield {
         path,
-        message: `Traffic Manager rejects duplicate addresses, and ${name} has the same as ${twin.name}`,
+        message: `Traffic Manager rejects duplicate addresses, and ${name} has the same address as ${twin.name}`,
         hint: "Use a different address for each site.",
         related: [{ path: twin.path, message: `the address of ${twin.name}` }],
       };

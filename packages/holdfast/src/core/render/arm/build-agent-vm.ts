@@ -108,7 +108,9 @@ function agentRules(place: HubPlace): readonly SecurityRule[] {
     out("allow-https", "The pipelines' server, the Hub's endpoints, registries and the Kubernetes API.", "Tcp", [443]),
     out("allow-dns-udp", "Names.", "Udp", [53]),
     out("allow-dns-tcp", "DNS over TCP, for long answers.", "Tcp", [53]),
-    ...(others.length === 0 ? [] : [out("allow-listed", "Ports of the fleet file's egress and proxy.", "Tcp", others)]),
+    ...(others.length === 0
+      ? []
+      : [out("allow-listed", "Ports that the fleet file lists for egress and the proxy.", "Tcp", others)]),
     ...(planned === undefined
       ? []
       : [

@@ -18,7 +18,7 @@ export interface PlannedValue extends StoredValue {
   readonly purpose: string;
   readonly filledBy: "create-missing.sh" | "you" | "the pipeline";
   readonly readBy: string;
-  /** Created together: a certificate for these names, its key, and the certificate authority. */
+  /** Set for values that are generated together: a certificate for these names, its key, and the certificate authority. */
   readonly part?: { readonly kind: "certificate"; readonly names: readonly string[] } | { readonly kind: "authority" };
 }
 

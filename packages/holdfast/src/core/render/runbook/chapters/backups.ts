@@ -7,7 +7,7 @@ import type { Block } from "../blocks.ts";
 import { joined } from "../facts.ts";
 import type { Facts } from "../facts.ts";
 
-/** Backups are taken by holdfast for its own PostgreSQL servers, and by the operator for stores that one runs. */
+/** holdfast backs up its own PostgreSQL servers. If a database operator runs a store, that operator takes its backups. */
 export function backups(facts: Facts): readonly Block[] {
   const { fleet, hasPipeline } = facts;
   const planned = fleet.backups.flatMap((backup) => {
