@@ -1,8 +1,8 @@
 /** Rules for when the agent may delete its data. The agent and the simulator both run them. */
 
 /**
- * Where else the acknowledged local writes exist. `received`: this server hasn't been primary since it last followed one. Otherwise: the sites that have all
- * of them, which is none after a commit without a standby.
+ * The other sites that have all acknowledged local writes. The list is empty after a commit without a standby. `received` means that this server hasn't been
+ * primary since it last followed one.
  */
 export type NewestWrites = "received" | readonly string[];
 
@@ -23,7 +23,7 @@ export function mustSetAside(
   return newestWrites === "received" || !newestWrites.includes(upstream.site) || !upstream.hasReplayed;
 }
 
-interface Look {
+interface Positions {
   readonly position: bigint;
   /** Earliest position of the standbys that commits wait for. Undefined if one of them doesn't stream. */
   readonly onStandby: bigint | undefined;
@@ -38,7 +38,7 @@ export class CatchUpDetector {
   #mark: bigint | undefined;
 
   /** `waiting` identifies the period in which every commit has waited for a standby. */
-  look(waiting: string, { position, onStandby }: Look): boolean {
+  look(waiting: string, { position, onStandby }: Positions): boolean {
     if (this.#waiting !== waiting) {
       this.#waiting = waiting;
       this.#mark = undefined;

@@ -5,7 +5,7 @@ import { Notifier } from "./notifier.ts";
 import { isAborted } from "./repeat.ts";
 import type { Prober, ProbeTarget, TimedSample } from "../ports/index.ts";
 
-/** Returns the address that an observer probes: for other sites the one on the private link, for its own site the one that users connect to. */
+/** Returns the address to probe. An observer probes other sites over the private link, and its own site at the address that users connect to. */
 export function probeTarget(
   fleet: ControlledFleet,
   observer: SiteName,
@@ -58,11 +58,11 @@ export async function observeSite(
     const began = clock.now();
     // The interval may change during the wait. Probes that were missed while this machine was frozen are skipped.
     for (
-      let restMs = intervalMs();
-      restMs > 0 && !isAborted(signal);
-      restMs = intervalMs() - elapsedMs(began, clock.now())
+      let remainingMs = intervalMs();
+      remainingMs > 0 && !isAborted(signal);
+      remainingMs = intervalMs() - elapsedMs(began, clock.now())
     ) {
-      await sampled.wait(clock, restMs, signal);
+      await sampled.wait(clock, remainingMs, signal);
     }
   }
 }

@@ -6,7 +6,7 @@ import type { SiteName } from "../core/spec/index.ts";
 
 /** How long a site must be in sync again before users are sent there. Otherwise a flapping link would move them back and forth. */
 const RETURN_MS = 5000;
-/** For sites that were in sync when this controller started. */
+/** Start time for sites that were already in sync when this controller started. */
 const ALWAYS = instant(-Infinity);
 
 interface StoreSync {
@@ -24,7 +24,7 @@ export class SyncTracker {
   readonly #sitesOf: ReadonlyMap<string, readonly SiteName[]>;
   readonly #stores = new Map<string, StoreSync>();
 
-  /** `stores`: only those with synchronous replication. In others, no standby is ever known to have the latest data. */
+  /** `stores` lists only stores with synchronous replication. Without it, no standby is ever known to have the latest data. */
   constructor(stores: readonly { readonly name: string; readonly sites: readonly SiteName[] }[], clock: Clock) {
     this.#clock = clock;
     this.#sitesOf = new Map(stores.map(({ name, sites }) => [name, sites]));
@@ -40,10 +40,10 @@ export class SyncTracker {
     if (!sites) return false;
     const before = this.#stores.get(store);
     const now = this.#clock.now();
-    const inStep = sites.filter((site) => isInSync({ primary, syncStandbys }, site));
-    if (before?.primary === primary && inStep.join(" ") === [...before.inSyncSince.keys()].join(" ")) return false;
+    const inSync = sites.filter((site) => isInSync({ primary, syncStandbys }, site));
+    if (before?.primary === primary && inSync.join(" ") === [...before.inSyncSince.keys()].join(" ")) return false;
     const since = (site: SiteName) => (before ? (before.inSyncSince.get(site) ?? now) : ALWAYS);
-    this.#stores.set(store, { primary, inSyncSince: new Map(inStep.map((site) => [site, since(site)])) });
+    this.#stores.set(store, { primary, inSyncSince: new Map(inSync.map((site) => [site, since(site)])) });
     return true;
   }
 
@@ -56,11 +56,11 @@ export class SyncTracker {
 
   /** Returns the time until the next site counts as in sync, or undefined if none is about to. */
   nextChangeMs(): number | undefined {
-    const rests = [...this.#stores.values()].flatMap((observed) =>
+    const waitsMs = [...this.#stores.values()].flatMap((observed) =>
       [...observed.inSyncSince.keys()].map((site) => this.#untilReturnMs(observed, site)),
     );
-    const ahead = rests.filter((restMs) => restMs > 0);
-    return ahead.length === 0 ? undefined : Math.min(...ahead);
+    const pending = waitsMs.filter((waitMs) => waitMs > 0);
+    return pending.length === 0 ? undefined : Math.min(...pending);
   }
 
   #storesAt(site: SiteName): readonly StoreSync[] {

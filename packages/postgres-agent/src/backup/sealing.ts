@@ -35,7 +35,7 @@ export async function seal(content: Uint8Array, { recipients }: Pick<Keys, "reci
 
 export async function sealStream(content: Readable, { recipients }: Pick<Keys, "recipients">): Promise<Readable> {
   const compressed = createGzip({ chunkSize, level: LEVEL });
-  // A failure destroys `compressed`, whose reader reports it.
+  // An error destroys the stream `compressed`, so its reader receives the error.
   pipeline(content, inChunks, compressed).catch(() => undefined);
   if (recipients.length === 0) return compressed;
   const encrypted = await encrypterFor(recipients).encrypt(Readable.toWeb(compressed) as ReadableStream<Uint8Array>);
@@ -79,7 +79,7 @@ export async function unsealStream(name: string, content: Readable, keys: Pick<K
 function explainKey(error: unknown): never {
   if (!String(error).includes("no identity matched")) throw error;
   const hint = "Add the old key as a second line of age-identity in the Secret STORE-backup, and delete the backup pod";
-  throw new Error(`the backup is encrypted for another key. ${hint}`, { cause: error });
+  throw new Error(`the backup is encrypted with a different key. ${hint}`, { cause: error });
 }
 
 function encrypterFor(recipients: readonly string[]): Encrypter {

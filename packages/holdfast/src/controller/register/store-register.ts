@@ -78,7 +78,7 @@ export class StoreRegister<T> {
     this.#voters = options.voters.map((name) => new VoterClient(name, options.store, ports.peers, options.findProblem));
   }
 
-  /** Reads from all voters without a ballot, so it doesn't interrupt other proposers. A value reported as decided is certainly decided. */
+  /** Reads from all voters without a ballot, so it doesn't interrupt other proposers. It never reports an undecided value as decided. */
   async read(signal: AbortSignal): Promise<Reading<T>> {
     const { voters } = this.#options;
     const answers = new Map<string, VoteResponse<T>>();
@@ -94,7 +94,8 @@ export class StoreRegister<T> {
       onSilence: () => false,
     });
     const outcome = reading();
-    this.#readTimeoutMs = outcome.kind === "unknown" ? this.#longer(this.#readTimeoutMs) : this.#options.timeoutMs;
+    this.#readTimeoutMs =
+      outcome.kind === "unknown" ? this.#increasedTimeout(this.#readTimeoutMs) : this.#options.timeoutMs;
     return outcome.kind === "unknown" ? { ...outcome, reason: this.#explain(outcome.reason) } : outcome;
   }
 
@@ -120,11 +121,11 @@ export class StoreRegister<T> {
     return { kind: "unknown", reason };
   }
 
-  async #attempt(change: Change<T>, signal: AbortSignal): Promise<ChangeOutcome<T> | Again> {
+  async #attempt(change: Change<T>, signal: AbortSignal): Promise<ChangeOutcome<T> | FailedAttempt> {
     const { voters } = this.#options;
     const began = this.#ports.clock.now();
     const owned = this.#owned;
-    // The promise is used up. A successful round returns a new one.
+    // A promise is valid for one round only. A successful round returns a new one.
     this.#owned = undefined;
     if (owned) {
       const next = change(owned.register.value);
@@ -153,7 +154,7 @@ export class StoreRegister<T> {
     declined: boolean,
     began: Instant,
     signal: AbortSignal,
-  ): Promise<ChangeOutcome<T> | Again> {
+  ): Promise<ChangeOutcome<T> | FailedAttempt> {
     const done = await this.#run(round, signal);
     const progress = progressOf(done, this.#options.voters);
     if (progress.kind !== "decided") return this.#failed(progress);
@@ -165,18 +166,18 @@ export class StoreRegister<T> {
     return { kind: declined ? "declined" : "changed", value: register.value, began };
   }
 
-  #failed(progress: { readonly kind: string; readonly above?: number; readonly reason?: string }): Again {
+  #failed(progress: { readonly kind: string; readonly above?: number; readonly reason?: string }): FailedAttempt {
     if (progress.above !== undefined) {
       this.#highest = Math.max(this.#highest, progress.above);
-      return { kind: "again", reason: "another proposer was faster", isFinal: false };
+      return { kind: "again", reason: "conflict with a concurrent proposal", isFinal: false };
     }
-    this.#timeoutMs = this.#longer(this.#timeoutMs);
+    this.#timeoutMs = this.#increasedTimeout(this.#timeoutMs);
     const reason = this.#explain(progress.reason ?? "no majority answered in time");
     return { kind: "again", reason, isFinal: true };
   }
 
   /** Busy or distant API servers need more time. With a fixed timeout they might never respond in time. */
-  #longer(timeoutMs: number): number {
+  #increasedTimeout(timeoutMs: number): number {
     return Math.min(2 * timeoutMs, 4 * this.#options.timeoutMs);
   }
 
@@ -261,9 +262,9 @@ export class StoreRegister<T> {
   }
 }
 
-interface Again {
+interface FailedAttempt {
   readonly kind: "again";
   readonly reason: string;
-  /** True if voters don't respond, so that an immediate retry is useless. False if another proposer was faster. */
+  /** True if voters don't respond, so that an immediate retry is useless. False after a conflict with another proposer. */
   readonly isFinal: boolean;
 }

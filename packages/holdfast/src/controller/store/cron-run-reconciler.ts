@@ -15,9 +15,9 @@ export interface PrimaryView {
   readonly requestContext: { readonly unchangedMs: number };
 }
 
-const REST_MS = 60_000;
-/** Interval while a run waits, for example during a failover. */
-const LOOK_MS = 250;
+const IDLE_MS = 60_000;
+/** Poll interval while a run is suspended, for example during a failover. */
+const POLL_MS = 250;
 
 /**
  * Starts cron jobs only at the site of the store's primary. Kubernetes creates each run as a suspended Job at every site of the store. The primary's site
@@ -77,14 +77,14 @@ export class CronRunReconciler {
         const { name, namespace } = job.metadata;
         const metadata = { name, ...(namespace !== undefined && { namespace }) };
         await cluster.apply({ apiVersion: "batch/v1", kind: "Job", metadata, spec: { suspend: false } }, signal);
-        log.info(`starting the job ${name}: the primary of ${this.#store} is here`);
+        log.info(`starting the job ${name}: this site is the primary of ${this.#store}`);
       } else if (remotePrimary !== undefined) {
         this.#leaseKnownAt ??= now;
         const watchedMs = Math.min(elapsedMs(since, now), elapsedMs(this.#leaseKnownAt, now));
         if (requestContext.unchangedMs < watchedMs) await cluster.delete(reference, signal);
       }
     }
-    return this.#waiting.size === 0 ? REST_MS : LOOK_MS;
+    return this.#waiting.size === 0 ? IDLE_MS : POLL_MS;
   }
 }
 

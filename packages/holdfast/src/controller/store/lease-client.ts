@@ -37,7 +37,7 @@ export class LeaseClient {
   /** Random ID of this controller process. */
   readonly #nonce: string;
   #proposals = 0;
-  /** When a change last found a lease that another process had written. */
+  /** When this client, while changing the lease, last found a value written by another process. */
   #otherWriterAt = instant(-Infinity);
   readAt: Instant | undefined;
   /** When a majority of the voters was last known to be reachable, from this site or from the primary's. */
@@ -175,8 +175,8 @@ export class LeaseClient {
     if (transition.kind === "renew") return;
     const fields = { store: this.#options.store, term, revision, phase, primary, inSync: syncStandbys.join(" ") };
     const reason = "reason" in transition ? transition.reason : undefined;
-    const loud = ["elect", "abdicate", "drop", "force"].includes(transition.kind);
-    this.#ports.log[loud ? "warn" : "info"](`the lease changed: ${transition.kind}`, { ...fields, reason });
+    const isWarning = ["elect", "abdicate", "drop", "force"].includes(transition.kind);
+    this.#ports.log[isWarning ? "warn" : "info"](`the lease changed: ${transition.kind}`, { ...fields, reason });
   }
 }
 

@@ -15,7 +15,7 @@ import type { FailoverSettings } from "./settings.ts";
 /** The TTL is 1, 2, 4 or 8 times the minimum. */
 const LONGEST_STEP = 8;
 /** The TTL leaves room for a renewal that is this many times slower than the slowest recent one. */
-const RESERVE = 1.6;
+const SAFETY_FACTOR = 1.6;
 /** Renewals must be on time for this long, multiplied by the step, before the TTL is shortened. A busy machine has short quiet periods, too. */
 const CALM_MS = 10_000;
 const CALM_MAX_MS = 600_000;
@@ -49,7 +49,7 @@ function isAlone({ phase, syncStandbys, joining }: Lease): boolean {
 }
 
 export interface TtlExtension {
-  /** For each step of the TTL: until when it is kept. */
+  /** How long each TTL step stays in effect, as an end time per step. */
   readonly keepUntil?: Readonly<Record<number, number>>;
   /** The first and the last late renewal of the latest busy period. */
   readonly busy?: { readonly from: Instant; readonly to: Instant };
@@ -63,7 +63,7 @@ export function initialExtension({ ttlMs = 0 }: Lease, settings: FailoverSetting
 
 /**
  * `gapMs`: time from the start of one renewal until the database received the new expiry from the next one. A machine that has been busy for long will
- * probably stay busy, and has rare stalls far above its usual delays. So it gets a longer TTL, and keeps it for longer.
+ * probably stay busy, and occasionally stalls for much longer than usual. So it gets a longer TTL, and keeps it for longer.
  */
 export function recordDelay(
   extension: TtlExtension,
@@ -87,7 +87,7 @@ function currentStep({ keepUntil = {} }: TtlExtension, now: Instant): number {
 }
 
 function stepFor(gapMs: number, { ttlMs, holdMs }: FailoverSettings): number {
-  const neededMs = gapMs * RESERVE + (ttlMs - holdMs);
+  const neededMs = gapMs * SAFETY_FACTOR + (ttlMs - holdMs);
   let step = 1;
   while (step < LONGEST_STEP && step * ttlMs < neededMs) step *= 2;
   return step;

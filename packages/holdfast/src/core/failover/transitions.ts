@@ -139,7 +139,7 @@ function join(lease: Lease, standby: SiteName): Lease | undefined {
 }
 
 function retime(lease: Lease, { ttlMs, isInUse }: Extract<Transition, { kind: "retime" }>): Lease | undefined {
-  // Without a TTL of its own, the lease has the minimum from the fleet file.
+  // If the lease sets no TTL, the minimum from the fleet file applies.
   const agreedMs = lease.ttlMs ?? 0;
   const { shortening } = lease;
   if (ttlMs > agreedMs) return revised(without(lease, "shortening"), { ttlMs });
@@ -184,7 +184,7 @@ function drop(
   return kept.syncStandbys.length > 0 || kept.aloneSince !== undefined ? kept : { ...kept, aloneSince: at };
 }
 
-/** Starts an election. Only a site that has every confirmed commit may do so, and only if the lease is unchanged since it expired. */
+/** Starts an election. Only a site that has every acknowledged commit may do so, and only if the lease is unchanged since it expired. */
 function elect(lease: Lease, { by, version, reason }: Extract<Transition, { kind: "elect" }>): Lease | undefined {
   if (versionOf(lease) !== version) return undefined;
   if (lease.phase === "electing") {
@@ -270,8 +270,8 @@ function concludeElection(
   const { reports, preferred, kind, reason, request } = election;
   const reporters = Object.keys(reports) as SiteName[];
   const furthest = reporters.reduce((a, b) => (comparePositions(reports[a] ?? "", reports[b] ?? "") >= 0 ? a : b));
-  const favorite = preferred !== undefined && reports[preferred] !== undefined ? preferred : furthest;
-  const winner = comparePositions(reports[favorite] ?? "", reports[furthest] ?? "") >= 0 ? favorite : furthest;
+  const firstChoice = preferred !== undefined && reports[preferred] !== undefined ? preferred : furthest;
+  const winner = comparePositions(reports[firstChoice] ?? "", reports[furthest] ?? "") >= 0 ? firstChoice : furthest;
   const missed = preferred !== undefined && winner !== preferred ? `; ${preferred} wasn't in sync in time` : "";
   const change: PrimaryChange = {
     kind,
