@@ -4,7 +4,8 @@ export function comparePositions(a: string, b: string): number {
   return x === y ? 0 : x < y ? -1 : 1;
 }
 
-function parsePosition(text: string): bigint {
+/** Returns a WAL position as a byte offset. Throws if it isn't valid. */
+export function parsePosition(text: string): bigint {
   const match = /^([0-9a-f]{1,8})\/([0-9a-f]{1,8})$/i.exec(text);
   if (!match) throw new Error(`not a valid WAL position: ${text}`);
   return (BigInt(`0x${match[1] ?? ""}`) << 32n) + BigInt(`0x${match[2] ?? ""}`);

@@ -58,6 +58,24 @@ describe("a standby", () => {
     expect(watchPrimary(looks)).toEqual(looks.map(() => "alive"));
   });
 
+  it.each([
+    { bytesPerLook: 0, last: "silent" },
+    { bytesPerLook: 1_000, last: "silent" },
+    { bytesPerLook: 100_000, last: "alive" },
+  ])("is $last after 12 s if it lags, replies and flushes $bytesPerLook bytes each time", ({ bytesPerLook, last }) => {
+    const seen = watchPrimary(
+      Array.from({ length: 60 }, (_, i) => [
+        { ...streaming(`0/${(i * bytesPerLook).toString(16)}`, 1e9), replyTime: String(i) },
+      ]),
+    );
+    expect([seen[45], seen.at(-1)]).toEqual(["alive", last]);
+  });
+
+  it("is alive under a steady trickle of writes, although it always lags a little", () => {
+    const looks = Array.from({ length: 100 }, (_, i) => [streaming(`0/${(i * 200).toString(16)}`, 200)]);
+    expect(watchPrimary(looks)).toEqual(looks.map(() => "alive"));
+  });
+
   it("is alive without lag, even if nothing is written", () => {
     const looks = Array.from({ length: 10 }, () => [streaming("0/1")]);
     expect(watchPrimary(looks)).toEqual(looks.map(() => "alive"));
