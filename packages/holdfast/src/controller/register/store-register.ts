@@ -1,6 +1,7 @@
 import type { Clock, Instant, Random } from "../../base/index.ts";
 import {
   acceptRound,
+  counterLimit,
   prepareRound,
   progressOf,
   evaluateRead,
@@ -10,6 +11,7 @@ import {
   withTimeout,
 } from "../../core/quorum/index.ts";
 import type {
+  AcceptorState,
   VoteResponse,
   Ballot,
   PreparedBallot,
@@ -75,7 +77,11 @@ export class StoreRegister<T> {
     this.#options = options;
     this.#timeoutMs = this.#readTimeoutMs = options.timeoutMs;
     this.#ports = ports;
-    this.#voters = options.voters.map((name) => new VoterClient(name, options.store, ports.peers, options.findProblem));
+    const findProblem = ({ promised, accepted }: AcceptorState<T>): string | undefined =>
+      Math.max(promised.n, accepted?.ballot.n ?? 0) > counterLimit(ports.clock.wallTime())
+        ? "its ballot is out of range"
+        : accepted && options.findProblem?.(accepted.register.value);
+    this.#voters = options.voters.map((name) => new VoterClient(name, options.store, ports.peers, findProblem));
   }
 
   /** Reads from all voters without a ballot, so it doesn't interrupt other proposers. It never reports an undecided value as decided. */

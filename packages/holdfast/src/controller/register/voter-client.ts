@@ -21,15 +21,15 @@ export class VoterClient<T> {
   /** The object after our last request. It is safe to reuse, because a write fails with a conflict if the object has changed. */
   #known: KubernetesObject | undefined;
   #highWaterMark: { readonly id: string; readonly floor: HighWaterMark } | undefined;
-  readonly #findProblem: (value: T) => string | undefined;
+  readonly #findProblem: (state: AcceptorState<T>) => string | undefined;
   #last: Promise<unknown> = Promise.resolve();
 
-  /** `findProblem` validates values. A voter with an invalid value doesn't vote until an operator deletes its object. */
+  /** `findProblem` validates the voter's state. A voter with an invalid one doesn't vote until an operator deletes its object. */
   constructor(
     name: SiteName,
     store: string,
     peers: PeerClusters,
-    findProblem: (value: T) => string | undefined = () => undefined,
+    findProblem: (state: AcceptorState<T>) => string | undefined = () => undefined,
   ) {
     this.#findProblem = findProblem;
     this.name = name;
@@ -63,7 +63,7 @@ export class VoterClient<T> {
       const object = this.#known ?? (await this.#getOrCreate(cluster, signal));
       this.#known = undefined;
       const state = stateOf<T>(object);
-      const problem = state.accepted && this.#findProblem(state.accepted.register.value);
+      const problem = this.#findProblem(state);
       if (problem !== undefined)
         throw new Error(
           `the register at ${this.name} was tampered with: ${problem}. Delete it, and the other voters restore it`,

@@ -2,6 +2,7 @@ import { elapsedMs, instant } from "../../base/index.ts";
 import type { Clock, Instant, Random } from "../../base/index.ts";
 import { findLeaseProblem, withCurrentTtl } from "../../core/failover/index.ts";
 import type { FailoverRules, FailoverSettings, Lease, Transition } from "../../core/failover/index.ts";
+import { counterLimit } from "../../core/quorum/index.ts";
 import type { SiteName } from "../../core/spec/index.ts";
 import type { Log, PeerClusters } from "../../ports/index.ts";
 import { StoreRegister } from "../register/store-register.ts";
@@ -168,7 +169,8 @@ export class LeaseClient {
   }
 
   #findProblem(lease: Lease): string | undefined {
-    return findLeaseProblem(lease, Math.max(this.view.lease?.term ?? 0, this.#options.databaseTerm()));
+    const knownTerm = Math.max(this.view.lease?.term ?? 0, this.#options.databaseTerm());
+    return findLeaseProblem(lease, knownTerm, counterLimit(this.#ports.clock.wallTime()));
   }
 
   #logTransition(transition: Transition, { term, revision, phase, primary, syncStandbys }: Lease): void {

@@ -57,7 +57,7 @@ export interface TtlExtension {
 
 /** A new primary starts with the TTL that the previous one needed. */
 export function initialExtension({ ttlMs = 0 }: Lease, settings: FailoverSettings, now: Instant): TtlExtension {
-  const step = Math.round(ttlMs / settings.ttlMs);
+  const step = Math.min(Math.round(ttlMs / settings.ttlMs), LONGEST_STEP);
   return step <= 1 ? {} : { keepUntil: { [step]: now + CALM_MS * step } };
 }
 
