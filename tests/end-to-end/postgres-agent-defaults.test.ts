@@ -1,12 +1,13 @@
 import { afterAll, expect, it } from "vitest";
-import { AgentFleet } from "./postgres-agents.ts";
+import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
 
 const fleet = new AgentFleet();
+let seattle: AgentProcess;
 afterAll(() => fleet.close());
 
 it("ignores the session defaults of the fleet file and of the database's owner (A16, B4)", async () => {
   const options = { extensions: ["citext"], parameters: { default_transaction_isolation: "serializable" } };
-  const seattle = await fleet.add("seattle", { DATABASE_OPTIONS: JSON.stringify(options) });
+  seattle = await fleet.add("seattle", { DATABASE_OPTIONS: JSON.stringify(options) });
   await seattle.become("primary", 1);
   await seattle.query(`
     create function escalate() returns name language plpgsql as 'begin alter role ratings superuser; return null; end';
@@ -21,4 +22,14 @@ it("ignores the session defaults of the fleet file and of the database's owner (
   await seattle.become("primary", 3);
   expect(await seattle.query("show is_superuser")).toEqual([{ is_superuser: "off" }]);
   expect(await seattle.query("show client_min_messages")).toEqual([{ client_min_messages: "warning" }]);
+});
+
+it("admits no reader to a standby while the service for writes may still point to it (A4, A13)", async () => {
+  // The agent can't reach an API server, so it can't remove its endpoints.
+  const portland = await fleet.add("portland", { ENDPOINT_SLICE: "/slice", CONTAINER_ROOT: fleet.folder });
+  await portland.desire("standby", 3, { upstream: seattle.upstream });
+  await portland.until("it follows", ({ streaming, reason }) => streaming === true && reason === "");
+  const admits = await portland.query("show holdfast.admits_application", "postgres");
+  expect(admits).toEqual([{ "holdfast.admits_application": "off" }]);
+  await expect(portland.connect()).rejects.toThrow(/pg_hba.conf rejects/);
 });

@@ -1,4 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, rmdirSync, statSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmdirSync, rmSync, statSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -138,6 +140,24 @@ describe("a primary's lease", () => {
     expect((await outcomes).map(({ status }) => status)).toEqual(clients.map(() => "rejected"));
     await isFenced(seattle);
     expect(await seattle.count("rating")).toBe(rows);
+  });
+
+  it("ends the sessions although the agent waits for a disk that hangs (A4, A8)", async () => {
+    await seattle.become("primary", next(), { writable: await seattle.leaseFor(60_000) });
+    const client = await seattle.connect();
+    const ended = new Promise((resolve) => client.once("error", resolve));
+    // Opening a pipe for writing blocks until it has a reader.
+    const pipe = join(seattle.dataFolder, "agent.json.next");
+    execFileSync("mkfifo", [pipe]);
+    const writable = await seattle.leaseFor(LEASE_MS);
+    await seattle.desire("primary", term, { writable });
+    const order = { role: "primary", term, revision: 1, syncStandbys: [], standbys: [], writable };
+    const answer = seattle.call("PUT", "/v1/desired", order).catch(() => undefined);
+    expect(await ended).toMatchObject({ code: "57P01" });
+    await readFile(pipe);
+    rmSync(pipe);
+    await answer;
+    await isFenced(seattle);
   });
 
   it("refuses a renewal that arrives after a freeze, when the lease has expired", async () => {

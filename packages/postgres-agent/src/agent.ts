@@ -12,6 +12,7 @@ import { BACK_OFF_MS, backOff, describeStep, plan, sameTask, type Step } from ".
 import { reportRole, reportState, type StateSources } from "./report.ts";
 import type { RunAs } from "./run-as.ts";
 import { describeCertificate } from "./tls.ts";
+import { Watchdog } from "./watchdog.ts";
 
 const POLL_MS = { settled: 2_000, renewing: 250, catchingUp: 100, waiting: 25 };
 const SHUTDOWN_WITHIN_MS = 6_000;
@@ -25,6 +26,7 @@ export class Agent {
   readonly #database: Database;
   readonly #endpoints: OwnEndpoints;
   readonly #lease = new Lease(() => this.#onLeaseExpired());
+  readonly #watchdog = new Watchdog();
   readonly #memory: MemoryFile;
   /** Fencing state of the latest request, even if it couldn't be written to disk. */
   #fencing: FencingState;
@@ -59,6 +61,7 @@ export class Agent {
       desired: () => this.#desired,
       wake: () => this.#wake(),
       checkLease: () => this.#lease.check(),
+      isWithdrawn: () => endpoints.isWithdrawn,
     });
     this.#fencing = this.#memory.current;
     const { desired } = this.#memory.current;
@@ -79,6 +82,8 @@ export class Agent {
     const lease = desired.role === "primary" ? writable : undefined;
     const refused = reasonToRefuse(request, this.#fencing, { id: this.#lease.clock, nowMs: this.#lease.nowMs });
     if (refused !== undefined) return refused;
+    // For other roles the last expiry stays in effect, because the server is writable until it has stopped.
+    if (desired.role === "primary") this.#watchdog.setExpiry(lease?.untilMs);
     if (same(desired, this.#desired) && same(desired, this.#memory.current.desired)) {
       // Only a renewal of the lease. This happens several times a second.
       this.#lease.set(lease);
@@ -103,6 +108,7 @@ export class Agent {
       "received a new desired state",
     );
     if (role === "primary") this.#endpoints.allow();
+    else if (role === "standby" && !this.#endpoints.isWithdrawn) void this.#endpoints.withdraw();
     this.#isLeaseExpired = false;
     this.#reason = "applying a new desired state";
     this.#setDesired(desired);
@@ -224,6 +230,8 @@ export class Agent {
   async #reconcile(woken: Promise<void>): Promise<number> {
     if (this.#refreshSecrets()) this.#database.useSecrets();
     const desired = this.#desired;
+    const { view, server } = this.#database;
+    this.#watchdog.guard(desired?.role === "primary" || view.mayBeWritable ? server.pid : undefined);
     const observed = await this.#database.observe(woken);
     this.#lease.check();
     // The desired state changed in the meantime, so the observation may be stale.

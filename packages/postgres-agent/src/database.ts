@@ -34,6 +34,8 @@ interface Loop {
   readonly wake: () => void;
   /** Cancels the current step if the lease has expired. */
   readonly checkLease: () => void;
+  /** True if the service for writes certainly doesn't point to this server. */
+  readonly isWithdrawn: () => boolean;
 }
 
 /** One PostgreSQL server with its data: observes it for plan.ts, and performs the planned steps. */
@@ -87,7 +89,8 @@ export class Database {
     const { position, replayPosition, receiving } = this.view.last ?? {};
     const hasReplayedAll = receiving === false && position !== undefined && position === replayPosition;
     const isReplaying = !hasReplayedAll && this.server.markedForRecovery;
-    return admitsApplication(this.#desired, { servesReads: this.follower.servesReads, isReplaying });
+    const servesReads = this.follower.servesReads && this.#loop.isWithdrawn();
+    return admitsApplication(this.#desired, { servesReads, isReplaying });
   }
 
   /** Cleans up after the previous agent. Then watches the volume and the server until `ended`. */

@@ -53,8 +53,13 @@ async function withdrawFrom(
     KUBERNETES_SERVICE_HOST: "127.0.0.1",
     KUBERNETES_SERVICE_PORT: String((api.address() as AddressInfo).port),
   };
-  await ownEndpoints(environment, "10.0.0.1", createLog("")).withdraw();
-  await expect.poll(() => requests).toHaveLength(requestCount);
+  const endpoints = ownEndpoints(environment, "10.0.0.1", createLog(""));
+  expect(endpoints.isWithdrawn).toBe(false);
+  await endpoints.withdraw();
+  await expect.poll(() => endpoints.isWithdrawn).toBe(true);
+  expect(requests).toHaveLength(requestCount);
+  endpoints.allow();
+  expect(endpoints.isWithdrawn).toBe(false);
   api.close();
   return requests;
 }

@@ -11,6 +11,8 @@ export interface OwnEndpoints {
   withdraw(): Promise<void>;
   /** Stops removing the endpoints when the server becomes primary again. The controller recreates them. */
   allow(): void;
+  /** True from a confirmed withdrawal until `allow`. Otherwise clients that expect the primary may still reach this server. */
+  readonly isWithdrawn: boolean;
 }
 
 const WAIT_MS = 1_000;
@@ -24,15 +26,19 @@ interface Slice {
 /** `address`: address of this pod. Does nothing if the environment names no EndpointSlice. */
 export function ownEndpoints(environment: NodeJS.ProcessEnv, address: string, log: Log): OwnEndpoints {
   const path = environment["ENDPOINT_SLICE"] ?? "";
-  if (path === "") return { withdraw: () => Promise.resolve(), allow: () => undefined };
+  if (path === "") return { withdraw: () => Promise.resolve(), allow: () => undefined, isWithdrawn: true };
   let attempt = new AbortController();
+  let isWithdrawn = false;
 
   const withdraw = async (signal: AbortSignal): Promise<void> => {
     while (!signal.aborted) {
       try {
         const slice = await askCluster<Slice>(environment, "GET", path);
         const isHere = slice?.endpoints?.some(({ addresses }) => addresses.includes(address)) ?? false;
-        if (!isHere) return;
+        if (!isHere) {
+          if (attempt.signal === signal) isWithdrawn = !attempt.signal.aborted;
+          return;
+        }
         const { uid, resourceVersion } = slice?.metadata ?? {};
         // Delete only the version that was read, because the controller may have written another site's address since.
         await askCluster(environment, "DELETE", path, {
@@ -53,6 +59,12 @@ export function ownEndpoints(environment: NodeJS.ProcessEnv, address: string, lo
       attempt = new AbortController();
       await Promise.race([withdraw(attempt.signal), sleep(WAIT_MS, undefined, { ref: false })]);
     },
-    allow: () => attempt.abort(),
+    allow: () => {
+      attempt.abort();
+      isWithdrawn = false;
+    },
+    get isWithdrawn() {
+      return isWithdrawn;
+    },
   };
 }

@@ -62,8 +62,11 @@ export function sessionsOf(postmaster: number): readonly number[] {
     .map(Number);
 }
 
+/** Matches the command line of a client session, also after a loader's arguments (`withoutLoader`). */
+export const SESSION_TITLE = /(?:^|\0--argv0\0)postgres: (?!walsender replicator ).*\(\d+\) /;
+
 export function isSession(title: string): boolean {
-  return /^postgres: (?!walsender replicator ).*\(\d+\) /.test(withoutLoader(title));
+  return SESSION_TITLE.test(title);
 }
 
 /** The lab starts DocumentDB's server with `ld.so --argv0`. The name or title of each process then follows the loader's arguments. */

@@ -44,6 +44,11 @@ export class PostgresServer {
     return this.#running !== undefined && !this.#running.killed;
   }
 
+  /** Process ID of the postmaster, if it runs. */
+  get pid(): number | undefined {
+    return this.#running?.pid;
+  }
+
   /** Number of starts. A restart invalidates all earlier observations. */
   get starts(): number {
     return this.#starts;
