@@ -162,6 +162,18 @@ describe("a store at two sites with a witness", () => {
     expect(await all.portland.endpoint()).toBe("127.1.1.1:5432");
   });
 
+  it("points the endpoints at the new primary while it is being promoted", async () => {
+    const all = await fleetWith(["seattle", "portland"]);
+    await all.clock.advance(1000);
+    const { database } = all.portland;
+    const state = database.state.bind(database);
+    database.state = async () => ({ ...(await state()), ...(database.role === "primary" && { role: "starting" }) });
+    await all.seattle.vanish();
+    await all.clock.advance(store.lease.ttlMs + 100);
+    expect(all.portland.store()).toMatchObject({ primary: "portland", role: "starting" });
+    expect(await all.portland.endpoint()).toBe("127.1.1.1:5432");
+  });
+
   it("never has two writable primaries, and no endpoints while there is none", async () => {
     const all = await fleetWith(["seattle", "portland"]);
     await all.clock.advance(1000);

@@ -104,10 +104,18 @@ export interface Replica {
   stop(): Promise<void>;
   /** Simulates SIGKILL: the controller stops without any cleanup. */
   kill(): void;
+  /** Simulates SIGSTOP. Returns a function that lets the controller continue. */
+  pause(): () => void;
 }
 
-/** Wraps a port for a process that may be killed. Afterwards it sends no requests and receives no responses. */
-function endingWith<T extends object>(life: { readonly isOver: boolean }, port: T): T {
+interface Life {
+  isOver: boolean;
+  /** Set while the process is paused. */
+  resumed?: Promise<void>;
+}
+
+/** Wraps a port for a process that may be killed or paused. A killed one sends no requests, and neither receives responses. */
+function endingWith<T extends object>(life: Readonly<Life>, port: T): T {
   const never = new Promise<never>(() => undefined);
   return new Proxy(port, {
     get: (target, name) => {
@@ -116,7 +124,8 @@ function endingWith<T extends object>(life: { readonly isOver: boolean }, port: 
       return (...args: readonly unknown[]) => {
         if (life.isOver) return never;
         const answer: unknown = Reflect.apply(member, target, args);
-        return answer instanceof Promise ? answer.then((value: unknown) => (life.isOver ? never : value)) : answer;
+        if (!(answer instanceof Promise)) return answer;
+        return answer.then((value: unknown) => (life.isOver ? never : (life.resumed?.then(() => value) ?? value)));
       };
     },
   });
@@ -192,7 +201,7 @@ export class Place {
     // Every loop adds an abort listener.
     setMaxListeners(0, stop.signal);
     const { clock, random } = this.#all;
-    const life = { isOver: false };
+    const life: Life = { isOver: false };
     const mortal = <T extends object>(port: T): T => endingWith(life, port);
     const controller = new Controller(
       { site: this.name as SiteName, role: this.#role, fleet: this.#all.fleet },
@@ -221,6 +230,14 @@ export class Place {
       kill: () => {
         leave();
         life.isOver = true;
+      },
+      pause: () => {
+        let resume: () => void;
+        life.resumed = new Promise((resolve) => (resume = resolve));
+        return () => {
+          delete life.resumed;
+          resume();
+        };
       },
     };
     this.#controllers = [...this.#controllers, replica];

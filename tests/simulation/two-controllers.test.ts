@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { ClusterError } from "../../packages/holdfast/src/ports/index.ts";
 import { SmallFleet } from "./small-fleet.ts";
 import type { Replica } from "./small-fleet.ts";
 
@@ -52,6 +53,21 @@ it("keeps the primary when the leading controller is killed (A9)", async () => {
   first.kill();
   await expectSteadyPrimary(3000);
   expect(fences()).toBe(before);
+});
+
+it("keeps the primary when the leader stalls for longer than the lease, and then continues (A10)", async () => {
+  const before = fences();
+  // The leader doesn't find out that it was replaced.
+  const { cluster } = fleet.seattle;
+  const replace = cluster.replace.bind(cluster);
+  cluster.replace = (manifest, signal) =>
+    manifest.kind === "Lease" ? Promise.reject(new ClusterError("timeout", "too slow")) : replace(manifest, signal);
+  const resume = first.pause();
+  await expectSteadyPrimary(1500);
+  resume();
+  await expectSteadyPrimary(3000);
+  expect(fences()).toBe(before);
+  expect(await fleet.seattle.endpoint()).toBe("127.1.1.1:5432");
 });
 
 it("keeps the primary during a rolling update, with a third replica in between (A9)", async () => {

@@ -14,8 +14,8 @@ const alone = "no site takes over from a primary that continues alone";
 /** The database waits only for some of the standbys. */
 function waitingFor(isWaitedFor: (site: SiteName, lease: Lease) => boolean): Partial<FailoverRules> {
   return {
-    desiredRole: (lease, self, holds) => {
-      const order = desiredRole(lease, self, holds);
+    desiredRole: (lease, self) => {
+      const order = desiredRole(lease, self);
       return { ...order, syncStandbys: order.syncStandbys.filter((site) => isWaitedFor(site, lease)) };
     },
   };

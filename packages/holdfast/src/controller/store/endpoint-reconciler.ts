@@ -10,6 +10,7 @@ import type { ErrorLog } from "../error-log.ts";
 export interface WriteTarget {
   readonly lease: Lease | undefined;
   readonly writable: boolean;
+  readonly isPromoting: boolean;
   readonly inheritsLease: boolean;
 }
 
@@ -101,10 +102,13 @@ export class EndpointReconciler {
 
   /** Returns undefined while no site may write. Clients then get an immediate error instead of a connection to an old primary. */
   #endpoint(podAddress: string | undefined): Endpoint | undefined {
-    const { lease, writable } = this.#place;
+    const { lease, writable, isPromoting } = this.#place;
     if (lease?.phase !== "serving") return undefined;
-    if (lease.primary === this.#self)
-      return podAddress === undefined || !writable ? undefined : { host: podAddress, port: POSTGRESQL_PORT };
+    if (lease.primary === this.#self) {
+      // Don't wait for the promotion, because kube-proxy needs about as long to apply the change.
+      const isReady = podAddress !== undefined && (writable || isPromoting);
+      return isReady ? { host: podAddress, port: POSTGRESQL_PORT } : undefined;
+    }
     const host = this.#fleet.sites.find((site) => site.name === lease.primary)?.addresses.peering.dataHost;
     return host === undefined ? undefined : { host, port: this.store.peeringPort };
   }

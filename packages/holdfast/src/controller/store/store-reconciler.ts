@@ -119,11 +119,20 @@ export class StoreReconciler {
     return this.#database.state?.role === "primary" && this.#leases.holds(this.#ports.clock.now());
   }
 
-  /** True if this site's database may be writable under a lease that the previous controller renewed. */
+  /** True if this site holds the lease and its server is about to be promoted. It admits clients only when it has every confirmed write. */
+  get isPromoting(): boolean {
+    const { lease } = this;
+    const { role, term } = this.#database.state ?? {};
+    if (!lease || isSteppingDown(lease) || !this.#leases.holds(this.#ports.clock.now())) return false;
+    return term === lease.term && (role === "fenced" || role === "starting");
+  }
+
+  /** True if this site's database may be writable under a lease that the site's other controller renewed. */
   get inheritsLease(): boolean {
     const { lease } = this;
-    if (this.#leases.heldSince !== undefined || (lease && !isServing(lease, this.#settings.self))) return false;
-    return (this.#database.state?.role ?? "primary") === "primary";
+    if (lease && !isServing(lease, this.#settings.self)) return false;
+    const { state } = this.#database;
+    return state === undefined ? this.#leases.heldSince === undefined : state.role === "primary";
   }
 
   get isIsolated(): boolean {
@@ -269,9 +278,8 @@ export class StoreReconciler {
     const { clock } = this.#ports;
     const { renewMs, sites, self } = this.#settings;
     const now = clock.now();
-    // Fence first: if the lease may have expired, another site may already be primary. Don't wait for the register.
     if (this.#leases.heldSince !== undefined && !this.#leases.holds(now)) {
-      await this.#applyRole(lease, signal);
+      await this.#database.observe(signal);
       this.#memory &&= recordExpiry(this.#memory, this.#database.state);
     }
     const database = this.#database.state;
@@ -353,29 +361,19 @@ export class StoreReconciler {
     const { heldUntil = instant(-Infinity) } = this.#leases;
     const until = this.#rules.writableUntil(this.#memory, heldUntil, this.#settings);
     const holds = serves && clock.now() < until;
-    // The previous controller may have renewed the lease. Leave the database writable: the agent knows the expiry and fences it in time.
-    if (serves && this.#leases.heldSince === undefined && this.#isWritableBy(lease)) {
-      await this.#database.observe(signal);
-      return;
+    const role = this.#rules.desiredRole(lease, self);
+    // The site's other controller may have renewed the lease, so don't fence. If it hasn't, the agent has fenced the server at the expiry.
+    if (role.role === "primary" && !holds) await this.#database.observe(signal);
+    else {
+      const paceMs = serves || lease.phase === "electing" ? 0 : STANDBY_POLL_MS;
+      await this.#database.reconcile(role, holds ? until : undefined, paceMs, signal);
     }
-    const pace = serves || lease.phase === "electing" ? 0 : STANDBY_POLL_MS;
-    await this.#database.reconcile(
-      this.#rules.desiredRole(lease, self, holds),
-      holds ? until : undefined,
-      pace,
-      signal,
-    );
-  }
-
-  #isWritableBy(lease: Lease): boolean {
-    const { state } = this.#database;
-    return state?.role === "primary" && state.term === lease.term && !isSteppingDown(lease);
   }
 
   #updateStatus(): void {
     const before = this.#status;
     this.#status = this.#describe();
-    const place = `${this.writable} ${this.isIsolated} ${this.remotePrimary}`;
+    const place = `${this.writable} ${this.isPromoting} ${this.isIsolated} ${this.remotePrimary}`;
     const moved = place !== this.#place;
     this.#place = place;
     const facts = ({ role, primary, term, durability, phase, syncStandbys }: StoreStatus) =>

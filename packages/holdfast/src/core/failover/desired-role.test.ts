@@ -7,32 +7,31 @@ const switchover = { to: portland, request: "r1", reason: "maintenance" };
 
 it.each([
   {
-    when: "it is primary and its lease is valid",
-    order: desiredRole(lease, seattle, true),
+    when: "the lease names it as primary",
+    order: desiredRole(lease, seattle),
     is: "primary for portland tacoma",
   },
-  { when: "its lease may have expired", order: desiredRole(lease, seattle, false), is: "fenced" },
-  { when: "another site is primary", order: desiredRole(lease, portland, false), is: "standby of seattle" },
+  { when: "another site is primary", order: desiredRole(lease, portland), is: "standby of seattle" },
   {
-    when: "another site is primary, even if this one holds a lease",
-    order: desiredRole(lease, tacoma, true),
+    when: "another site is primary and this one is joining",
+    order: desiredRole(lease, tacoma),
     is: "standby of seattle",
   },
-  { when: "an election is running", order: desiredRole(electing(), seattle, true), is: "fenced" },
+  { when: "an election is running", order: desiredRole(electing(), seattle), is: "fenced" },
   {
     when: "an election is running and it is a candidate",
-    order: desiredRole(electing(), portland, true),
+    order: desiredRole(electing(), portland),
     is: "fenced",
   },
-  { when: "it steps down for a switchover", order: desiredRole(serving({ switchover }), seattle, true), is: "fenced" },
+  { when: "it steps down for a switchover", order: desiredRole(serving({ switchover }), seattle), is: "fenced" },
   {
     when: "the target of a switchover isn't in sync yet",
-    order: desiredRole(serving({ switchover: { ...switchover, to: tacoma } }), seattle, true),
+    order: desiredRole(serving({ switchover: { ...switchover, to: tacoma } }), seattle),
     is: "primary for portland",
   },
   {
     when: "no standby is in sync",
-    order: desiredRole(serving({ syncStandbys: [] }), seattle, true),
+    order: desiredRole(serving({ syncStandbys: [] }), seattle),
     is: "primary for no standby",
   },
 ])("a site's database is $is when $when", ({ order, is }) => {
@@ -42,13 +41,12 @@ it.each([
 });
 
 it("contains the term and revision, so that databases can refuse stale requests", () => {
-  for (const site of [seattle, portland])
-    expect(desiredRole(lease, site, true)).toMatchObject({ term: 5, revision: 7 });
-  expect(desiredRole(electing(), portland, true)).toMatchObject({ term: 6, revision: 8 });
+  for (const site of [seattle, portland]) expect(desiredRole(lease, site)).toMatchObject({ term: 5, revision: 7 });
+  expect(desiredRole(electing(), portland)).toMatchObject({ term: 6, revision: 8 });
 });
 
 it("allows a new database on an empty disk only if the store has never held data", () => {
-  expect(desiredRole(lease, seattle, true).initialize).toBe(false);
-  expect(desiredRole(serving({ established: false }), seattle, true).initialize).toBe(true);
-  expect(desiredRole(serving({ established: false }), portland, true).initialize).toBeUndefined();
+  expect(desiredRole(lease, seattle).initialize).toBe(false);
+  expect(desiredRole(serving({ established: false }), seattle).initialize).toBe(true);
+  expect(desiredRole(serving({ established: false }), portland).initialize).toBeUndefined();
 });

@@ -18,14 +18,14 @@ export interface DesiredRole {
   readonly initialize?: boolean;
 }
 
-/** `holds`: true if this site's lease certainly hasn't expired. Otherwise its database is fenced, even if the register names this site as primary. */
-export function desiredRole(lease: Lease, self: SiteName, holds: boolean): DesiredRole {
+/** The caller sends the role `primary` only together with the expiry of a lease that it holds. */
+export function desiredRole(lease: Lease, self: SiteName): DesiredRole {
   const { term, revision, primary, established, phase } = lease;
   const fenced: DesiredRole = { role: "fenced", term, revision, syncStandbys: [] };
   if (phase === "electing") return fenced;
   if (primary !== self) return { role: "standby", term, revision, follows: primary, syncStandbys: [] };
   const syncStandbys = awaitedStandbys(lease);
-  if (!holds || isSteppingDown(lease)) return { ...fenced, syncStandbys };
+  if (isSteppingDown(lease)) return { ...fenced, syncStandbys };
   return { role: "primary", term, revision, syncStandbys, initialize: !established };
 }
 

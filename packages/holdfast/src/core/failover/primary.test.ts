@@ -50,7 +50,7 @@ class PrimarySite {
   }
 
   #observe(): DatabaseState | undefined {
-    const { role, term, revision, syncStandbys } = desiredRole(this.lease, seattle, true);
+    const { role, term, revision, syncStandbys } = desiredRole(this.lease, seattle);
     const clock = { id: "1", nowMs: this.nowMs };
     const settledRevision = revision;
     return (

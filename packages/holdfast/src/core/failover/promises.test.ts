@@ -71,8 +71,8 @@ describe("the model detects a bug when", () => {
           ? { ...next, syncStandbys: lease.syncStandbys, aloneSince: "soon" }
           : next;
       },
-      order: (lease, self, holds) => {
-        const order = soundRules.order(lease, self, holds);
+      order: (lease, self) => {
+        const order = soundRules.order(lease, self);
         return lease.aloneSince === "soon" ? { ...order, syncStandbys: [] } : order;
       },
     },

@@ -111,7 +111,7 @@ class Store {
   }
 
   #replicate(site: Site): void {
-    const upstream = this.#alive.find(({ name }) => name === desiredRole(this.#lease, site.name, true).follows);
+    const upstream = this.#alive.find(({ name }) => name === desiredRole(this.#lease, site.name).follows);
     if (upstream && site.condition === "running") site.position = upstream.position;
   }
 
@@ -128,7 +128,7 @@ class Store {
   }
 
   #database(site: Site): DatabaseState {
-    const { role, term, revision, syncStandbys } = desiredRole(this.#lease, site.name, true);
+    const { role, term, revision, syncStandbys } = desiredRole(this.#lease, site.name);
     const replicas = this.#alive
       .filter((other) => role === "primary" && other !== site)
       .map(({ name, position }) => ({
@@ -152,7 +152,7 @@ class Store {
   }
 
   #showRole(name: SiteName): string {
-    const { role, follows, syncStandbys } = desiredRole(this.#lease, name, true);
+    const { role, follows, syncStandbys } = desiredRole(this.#lease, name);
     if (role === "primary") return `${name}: primary, commits wait for ${syncStandbys.join(" and ") || "no standby"}`;
     return `${name}: ${follows === undefined ? role : `standby of ${follows}`}`;
   }

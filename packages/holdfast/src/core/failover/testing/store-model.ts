@@ -1,5 +1,5 @@
 import { assert } from "../../../base/index.ts";
-import { reasonToRefuse, nextFencingState } from "@holdfast/postgres-agent/fencing-rules";
+import { reasonToRefuse, nextFencingState, withoutLease } from "@holdfast/postgres-agent/fencing-rules";
 import type { FencingState } from "@holdfast/postgres-agent/fencing-rules";
 import type { SiteName } from "../../spec/index.ts";
 import { firstLease, versionOf, awaitedStandbys } from "../lease.ts";
@@ -190,7 +190,8 @@ export class StoreModel {
   }
 
   #obey(site: SiteName, lease: Lease, holds: boolean): string | undefined {
-    const order = this.#rules.order(lease, site, holds);
+    const role = this.#rules.order(lease, site);
+    const order = holds ? role : withoutLease(role);
     const database = this.#database(site);
     if (this.#rules.refuses(order, database)) return undefined;
     const { role, term, revision, follows, syncStandbys: waitsFor } = order;
