@@ -49,14 +49,20 @@ export async function startBackups(
   const plan: { -readonly [K in keyof BackupPlan]: BackupPlan[K] } = {
     ...{
       store: "ratings-db",
-      sites: [],
       server: server.upstream,
       schedule,
       rehearsal: schedule,
       keep: 7,
       recipients: [],
     },
-    targets: targets.map((name) => ({ name, kind: "s3", container: "", encrypted: true, secret: "" })),
+    targets: targets.map((name) => ({
+      name,
+      kind: "s3",
+      container: "",
+      encrypted: true,
+      secret: "",
+      senders: [server.name],
+    })),
   };
   const faults: { vault?: Fault | undefined } = {};
   const source = (name: string) => {
@@ -89,7 +95,7 @@ export async function startBackups(
   }
   await until(({ backups }) => backups.length > 0);
   return {
-    ...{ folder, plan, keys, faults, tool, restorer, signal, until },
+    ...{ folder, config, plan, keys, faults, tool, restorer, signal, until },
     /** Restores, and returns the answer to a query. */
     restored: async (query: string, order: Partial<RestoreOptions> = {}): Promise<string> => {
       const restored = await tool.restore({ folder: join(folder, "queried"), port: 5434, signal, ...order });

@@ -2,9 +2,12 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { execFile, spawnSync } from "node:child_process";
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { isRelieved } from "../../packages/postgres-agent/src/backup/source-server.ts";
 import { chownTree } from "../../packages/postgres-agent/src/files.ts";
+import { resolveUpstream, withUpstream } from "../../packages/postgres-agent/src/upstream.ts";
 import { now, startBackups, type BackupSite } from "./backup-site.ts";
 import { describeTool } from "./backup-tool.conformance.ts";
 import { documentdbPrograms, skipWithoutDocumentdb } from "./documentdb-servers.ts";
@@ -60,6 +63,34 @@ async function archived(): Promise<void> {
   const moment = await now();
   await site.until(({ archivedUntil, problem }) => new Date(archivedUntil ?? 0) > moment && problem === undefined);
 }
+
+describe("a standby", () => {
+  it("leaves a target to the primary if both send to it, and the primary never leaves it to a standby", async () => {
+    const { targets } = site.plan;
+    const senders = ["seattle", "portland"];
+    site.plan.targets = targets.map((target) => ({ ...target, senders }));
+    await seattle.query("select pg_switch_wal()", "postgres");
+    await site.until(({ relieved }) => relieved === true);
+    const primary = await resolveUpstream(seattle.upstream);
+    expect(await withUpstream(site.config, primary, site.signal, (client) => isRelieved(client, senders))).toBe(false);
+    site.plan.targets = targets;
+    await archived();
+  });
+
+  it("doesn't report the archive as current while it receives nothing from the primary", async () => {
+    const client = await seattle.connect("postgres");
+    const { rows } = await client
+      .query<{ pid: number }>("select pid from pg_stat_replication where application_name = 'portland'")
+      .finally(() => client.end());
+    const [sender] = rows;
+    if (sender === undefined) throw new Error("portland isn't connected");
+    process.kill(sender.pid, "SIGSTOP");
+    onTestFinished(() => void process.kill(sender.pid, "SIGCONT"));
+    const moment = await now();
+    await sleep(1_000);
+    expect(new Date(site.tool.status[0]?.archivedUntil ?? "") < moment).toBe(true);
+  });
+});
 
 describeTool("holdfast's archive", () => ({ site, primary: seattle, standby: portland }));
 

@@ -50,6 +50,8 @@ export async function prepareDatabase(client: Client, config: AgentConfig): Prom
     grant usage on schema holdfast to ${REPLICATOR};
     grant select on holdfast.promotion to ${REPLICATOR};
     grant execute on function pg_ls_waldir() to ${REPLICATOR};
+    -- For backups: pg_stat_wal_receiver shows how far a standby lags.
+    grant pg_read_all_stats to ${REPLICATOR};
     -- For pg_rewind. The role can copy the same files with BASE_BACKUP.
     grant execute on function pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text),
       pg_read_binary_file(text, bigint, bigint, boolean) to ${REPLICATOR}`);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { BackupStatus } from "../ports/index.ts";
 import type { Place } from "./site-clusters.ts";
-import { formatBackups } from "./backup-report.ts";
+import { formatBackups, summarizeBackups } from "./backup-report.ts";
 
 const place = (name: string) => ({ name }) as Place;
 
@@ -35,8 +35,24 @@ it("shows from when to when a store can be restored, and since when an archive i
     can restore any time from 2026-12-16 02:00:30 UTC to 2026-12-17 01:00:00 UTC
     can restore any time from 2026-12-17 02:00:30 UTC to 2026-12-18 11:59:00 UTC
     BEHIND since 2026-12-18 11:59:00 UTC (60 s): the backup volume at portland has no space left
-  seattle -> vault: not used while a standby takes the backups
+  seattle -> vault: left to the primary's site
   test restore at seattle: failed 2026-12-14 06:00:00 UTC: a part was changed
   portland: no report (no answer)
 `);
+});
+
+it("reports a target that a standby leaves to the primary, if the primary's site doesn't archive to it", () => {
+  const at = "2026-12-18T12:00:00Z";
+  const archive = { target: "vault", windows: [], backups: [] };
+  const standby = {
+    place: place("portland"),
+    status: { site: "portland", at, targets: [{ ...archive, relieved: true as const }] },
+  };
+  const primary = { place: place("seattle"), status: { site: "seattle", at, targets: [archive] } };
+  expect(summarizeBackups([{ store: "db", sites: [primary, standby] }], new Date(at))).toMatchObject([
+    { healthy: true },
+  ]);
+  expect(summarizeBackups([{ store: "db", sites: [standby] }], new Date(at))).toMatchObject([
+    { healthy: false, text: "portland -> vault: BEHIND: no site reports that it archives to this target" },
+  ]);
 });

@@ -16,10 +16,12 @@ export function summarizeBackups(stores: readonly StoreBackups[], now: Date): re
     sites.flatMap(({ status }) => {
       if (status === undefined) return [];
       const archives = status.targets
-        .filter(({ relieved }) => relieved !== true)
+        .filter(({ target, relieved }) => relieved !== true || !isArchived(target, sites))
         .map((archive) => {
-          const { target, archivedUntil, backups } = archive;
-          const behind = behindText(status, archive, now);
+          const { target, archivedUntil, backups, relieved } = archive;
+          const behind = relieved
+            ? "BEHIND: no site reports that it archives to this target"
+            : behindText(status, archive, now);
           const state =
             archivedUntil === undefined || backups.length === 0 ? "starting" : `archived until ${time(archivedUntil)}`;
           return { store, healthy: behind === undefined, text: `${status.site} -> ${target}: ${behind ?? state}` };
@@ -28,6 +30,10 @@ export function summarizeBackups(stores: readonly StoreBackups[], now: Date): re
       return [...archives, ...rehearsalLines(status).map((text) => ({ store, healthy, text }))];
     }),
   );
+}
+
+function isArchived(name: string, sites: StoreBackups["sites"]): boolean {
+  return sites.some(({ status }) => status?.targets.some(({ target, relieved }) => target === name && !relieved));
 }
 
 function behindText({ at }: BackupStatus, { archivedUntil, problem }: ArchiveStatus, now: Date): string | undefined {
@@ -76,7 +82,7 @@ function archiveLines(status: BackupStatus, archive: ArchiveStatus, now: Date): 
   const behind = behindText(status, archive, now);
   const newest = backups.at(-1);
   const head = `  ${status.site} -> ${target}`;
-  if (relieved === true) return [`${head}: not used while a standby takes the backups`];
+  if (relieved === true) return [`${head}: left to the primary's site`];
   return [
     `${head}: ${backups.length} backup${backups.length === 1 ? "" : "s"}${newest === undefined ? "" : `, latest ${time(newest.endedAt)} (${bytes(newest.storedBytes)} for ${bytes(newest.databaseBytes)})`}`,
     ...earlier.map(

@@ -25,7 +25,7 @@ import { whereToStart } from "./wal-start.ts";
 
 /** Times in ticks. A tick is a second, except in tests. */
 const TICKS = {
-  /** How often a site checks whether another site has taken over archiving. */
+  /** How often a site checks whether the primary archives to its target. */
   relieved: 20,
   retryMax: 5,
   /** How often the archive is read again, to notice objects that were deleted. */
@@ -37,6 +37,8 @@ const TICKS = {
   stalledMax: 330,
 };
 const TOO_SLOW = "the target is too slow or doesn't respond";
+const NOT_CONNECTED = "this site's server isn't connected to the primary";
+const LAGGING = "this site's server lags behind the primary";
 const CATCH_UP_MS = 5_000;
 
 export interface ArchiverParts {
@@ -155,12 +157,14 @@ export class Archiver {
       const kept = await ensureSlot(client, slot);
       const wal = await target.list("wal/", signal);
       const { gap, ...from } = whereToStart(wal, { ...source, kept });
-      if (await isRelieved(client, plan, this.name)) {
+      if (await this.#isRelieved(client)) {
         await advanceSlot(client, slot, from.position);
         this.#describe(await session.catalogue.read(signal), { relieved: true });
         this.#problems.clear();
-        for (const done of this.#requests.splice(0)) done(new Error("a standby takes the backups now. Try again"));
-        await this.#wait(TICKS.relieved, signal);
+        for (const done of this.#requests.splice(0)) done(new Error("the primary takes the backups now. Try again"));
+        // Take over immediately after a promotion.
+        for (let tick = 0; tick < TICKS.relieved && (await this.#isRelieved(client)); tick += 1)
+          await this.#wait(1, signal);
         return;
       }
       await this.#storeHistories(session, wal, source.timeline);
@@ -187,6 +191,10 @@ export class Archiver {
     });
   }
 
+  async #isRelieved(client: Client): Promise<boolean> {
+    return await isRelieved(client, this.#parts.plan.targets.find(({ name }) => name === this.name)?.senders ?? []);
+  }
+
   /** Describes the archive of the server's database and those of earlier ones. If the database is unknown, describes the newest archive. */
   async #describeAll(whole: BackupTarget, database: string | undefined, signal: AbortSignal): Promise<void> {
     const found = await readArchives(whole, this.#parts.plan.store, this.#parts.keys, signal);
@@ -204,7 +212,7 @@ export class Archiver {
 
   /**
    * Tracks the time up to which all commits are archived. It queries the server, because the stream shows only how much was sent, not how much is left.
-   * Resolves when a standby archives in place of this server.
+   * Resolves when the primary archives in place of this server.
    */
   async #watch({ client, signal }: Session, archive: WalArchive, stream: WalStream): Promise<void> {
     let archivedTick = 0;
@@ -222,7 +230,7 @@ export class Archiver {
           for (const done of waiting) done();
         });
       }
-      const reason = seen ? TOO_SLOW : "this site's server isn't connected to the primary";
+      const reason = seen === undefined ? NOT_CONNECTED : seen.isLagging ? LAGGING : TOO_SLOW;
       this.#setProblem("lag", tick - archivedTick > TICKS.behind ? reason : undefined);
       const { stored } = archive;
       if (stored !== progress.stored || (seen?.end ?? stored) <= stored) progress = { stored, tick };
@@ -233,7 +241,7 @@ export class Archiver {
       stream.flushSoon();
       await this.#wait(1, signal);
       const mayEnd = tick % TICKS.relieved === 0 && this.#status.taking === undefined;
-      if (mayEnd && (await isRelieved(client, this.#parts.plan, this.name))) return;
+      if (mayEnd && (await this.#isRelieved(client))) return;
     }
   }
 

@@ -16,7 +16,7 @@ export interface BackupStatus {
 /** Status of one target that this site's server is archived to. */
 export interface ArchiveStatus {
   readonly target: string;
-  /** Set if a standby at another site is archived instead, to reduce the load on this primary. */
+  /** Set if this site's server is a standby, and the primary's site archives to the same target. */
   readonly relieved?: true;
   /** Every commit before this time is in the target. Absent if there are none yet. */
   readonly archivedUntil?: string;

@@ -7,8 +7,6 @@ import type { TargetLocation } from "./targets/open-target.ts";
 /** Backup settings of a store from the fleet file, as JSON in the environment variable BACKUP_PLAN. */
 export interface BackupPlan {
   readonly store: string;
-  /** All sites with a server of the store. */
-  readonly sites: readonly string[];
   /** This site's own server. Absent if the site only stores the backups of others. */
   readonly server?: { readonly host: string; readonly port: number; readonly name?: string };
   /** Cron, five fields, UTC. */
@@ -21,7 +19,8 @@ export interface BackupPlan {
   readonly maxRateKb?: number;
   /** Additional public keys (age) that backups are encrypted for. */
   readonly recipients: readonly string[];
-  readonly targets: readonly PlannedTarget[];
+  /** `senders`: all sites that have this target in their plan. */
+  readonly targets: readonly (PlannedTarget & { readonly senders: readonly string[] })[];
 }
 
 export type PlannedTarget =

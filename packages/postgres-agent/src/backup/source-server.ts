@@ -1,16 +1,29 @@
 import type { Client } from "pg";
 import { formatLsn, parseLsn, type Lsn } from "../lsn.ts";
 import { createSlot, dropSlot } from "../slots.ts";
-import type { BackupPlan } from "./plan.ts";
 
-/** Returns the end of the server's WAL and the time on its clock. Undefined if it is a standby without a connection, because it may lack commits. */
-export async function endOfWal(client: Client): Promise<{ readonly end: Lsn; readonly at: Date } | undefined> {
-  const { rows } = await client.query<{ at: Date; end: string | null }>(
-    `select clock_timestamp() as at, case when not pg_is_in_recovery() then pg_current_wal_flush_lsn()
-      when exists (select from pg_stat_wal_receiver) then greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) end as end`,
+export interface WalEnd {
+  /** Every commit before `at` is before this position. */
+  readonly end: Lsn;
+  /** Time on the primary's clock. */
+  readonly at: Date;
+  /** True if this standby hasn't received all WAL up to `end`. */
+  readonly isLagging: boolean;
+}
+
+/**
+ * Returns the end of the primary's WAL. A standby may lag, so it reports the position and the time from the primary's last message instead of its own.
+ * Undefined if it is a standby without a connection.
+ */
+export async function endOfWal(client: Client): Promise<WalEnd | undefined> {
+  const { rows } = await client.query<{ at: Date; end: string | null; lags: boolean }>(
+    `select clock_timestamp() as at, pg_current_wal_flush_lsn() as end, false as lags where not pg_is_in_recovery()
+      union all select last_msg_send_time, greatest(latest_end_lsn, own), latest_end_lsn > own
+        from pg_stat_wal_receiver, greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) as own
+        where status = 'streaming' and latest_end_lsn is not null`,
   );
   const end = parseLsn(rows[0]?.end ?? "");
-  return rows[0] === undefined || end === undefined ? undefined : { end, at: rows[0].at };
+  return rows[0] === undefined || end === undefined ? undefined : { end, at: rows[0].at, isLagging: rows[0].lags };
 }
 
 /** Returns the position from which the slot keeps WAL. Creates the slot again if it has lost WAL. */
@@ -29,20 +42,24 @@ export async function ensureSlot(client: Client, name: string): Promise<Lsn> {
   return kept;
 }
 
-/** Lets the server remove WAL that another site's archiver has stored. */
+/** Lets a standby remove WAL that the primary's archiver has stored. */
 export async function advanceSlot(client: Client, name: string, position: Lsn): Promise<void> {
   await client.query(
-    `select pg_replication_slot_advance(slot_name, least('${formatLsn(position)}', pg_current_wal_flush_lsn())) from pg_replication_slots
-      where slot_name = '${name}' and restart_lsn < '${formatLsn(position)}'`,
+    `select pg_replication_slot_advance(slot_name, stored)
+      from pg_replication_slots, least('${formatLsn(position)}', pg_last_wal_replay_lsn()) as stored
+      where slot_name = '${name}' and restart_lsn < stored`,
   );
 }
 
-/** True if a standby archives in place of this primary. A standby at the site of the target itself doesn't count. */
-export async function isRelieved(client: Client, { sites }: BackupPlan, target: string): Promise<boolean> {
-  const { rows } = await client.query<{ name: string }>(
-    "select application_name as name from pg_stat_replication where not pg_is_in_recovery()",
+/**
+ * True if this server is a standby and the primary's site is among the senders to a target. A primary is never relieved: it can't see whether a standby's
+ * backup pod works, and only it is sure to have every commit.
+ */
+export async function isRelieved(client: Client, senders: readonly string[]): Promise<boolean> {
+  const { rows } = await client.query<{ site: string }>(
+    "select site from holdfast.promotion where pg_is_in_recovery() order by sequence desc limit 1",
   );
-  return rows.some(({ name }) => name !== target && sites.includes(name));
+  return rows.some(({ site }) => senders.includes(site));
 }
 
 /** True if the slot keeps more WAL than the server allows, so that the next checkpoint invalidates it. */

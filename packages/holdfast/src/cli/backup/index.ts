@@ -24,10 +24,7 @@ export const register: Register = (command, terminal) => {
         .default(TIMEOUT_MS, formatDuration(TIMEOUT_MS)),
     )
     .addOption(contextOption())
-    .addHelpText(
-      "after",
-      "\nTakes the backup from a standby if one is in sync. Exit code: 0 done, 1 failed, 2 no site responds.",
-    )
+    .addHelpText("after", "\nTakes a backup for each target. Exit code: 0 done, 1 failed, 2 no site responds.")
     .action(async (name: string, argument: string | undefined, { timeout, context, ...options }: Options) => {
       const found = await findClusters(namedFile(argument, options), context, (fleet) => backedUpStore(fleet, name));
       const store = backedUpStore(found.fleet, name);

@@ -52,7 +52,6 @@ export function renderPlan(context: SiteContext, { store, backup }: StoreBackup)
   const keeper = keeperFor(context, { store, backup });
   return JSON.stringify({
     store: store.name,
-    sites: store.sites,
     ...(isServer ? { server: { host: store.name, port: POSTGRESQL_PORT, name: serverName(store.name, name) } } : {}),
     schedule: backup.schedule,
     keep: backup.keep,
@@ -71,6 +70,7 @@ export function renderPlan(context: SiteContext, { store, backup }: StoreBackup)
               host: keeper.addresses.peering.dataHost ?? keeper.name,
               port: backup.port,
               serverName: serverName(store.name, keeper.name),
+              senders: sendersTo(keeper.name, { store, backup }),
             },
           ]),
       ...objectStoresOf(backup).map(({ name: target, kind, url, encrypted, lockDays }) => ({
@@ -80,6 +80,7 @@ export function renderPlan(context: SiteContext, { store, backup }: StoreBackup)
         encrypted,
         lockDays,
         secret: `${SECRET_MOUNT}/${target}`,
+        senders: store.sites,
       })),
     ],
     // Kubernetes expands $(NAME) and $$ in environment variables, and queries may contain both.

@@ -97,7 +97,7 @@ spec:
               value: /api/v1/namespaces/ratings/configmaps/ratings-db-backups
             - name: BACKUP_PLAN
               value: |-
-                {"store":"ratings-db","sites":["seattle","portland"],"server":{"host":"ratings-db","port":5432,"name":"seattle.ratings-db.holdfast.internal"},"schedule":"0 2 * * *","keep":14,"rehearsal":"0 6 * * 0","recipients":[],"targets":[{"name":"portland","kind":"site","host":"10.20.0.12","port":9000,"serverName":"portland.ratings-db.holdfast.internal"}]}
+                {"store":"ratings-db","server":{"host":"ratings-db","port":5432,"name":"seattle.ratings-db.holdfast.internal"},"schedule":"0 2 * * *","keep":14,"rehearsal":"0 6 * * 0","recipients":[],"targets":[{"name":"portland","kind":"site","host":"10.20.0.12","port":9000,"serverName":"portland.ratings-db.holdfast.internal","senders":["seattle"]}]}
           readinessProbe:
             httpGet:
               path: /livez
