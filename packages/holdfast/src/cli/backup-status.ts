@@ -7,6 +7,7 @@ import { ClusterError } from "../ports/index.ts";
 import type { BackupAnswer, BackupRequest, BackupStatus, KubernetesObject } from "../ports/index.ts";
 import { lostSite, noneResponds, withCluster } from "./ask-sites.ts";
 import type { LostSite } from "./ask-sites.ts";
+import { interruptible } from "./interruptible.ts";
 import type { FleetPlaces, Place } from "./site-clusters.ts";
 
 /** A site's backup status, or the reason why it is unavailable. */
@@ -18,6 +19,8 @@ export interface SiteBackups {
 
 const LOOK_MS = 250;
 const TRIES = 10;
+/** A request expires if the backup program hasn't started it in this time, in case this command can't withdraw it. */
+const START_WITHIN_MS = 600_000;
 
 /** Returns the PostgreSQL store of that name if the fleet file plans its backups; otherwise throws. */
 export function backedUpStore({ stores, backups }: Fleet, name: string): PostgresqlStore {
@@ -94,38 +97,69 @@ function statusOf(configMap: KubernetesObject): BackupStatus | undefined {
   return text === undefined ? undefined : (JSON.parse(text) as BackupStatus);
 }
 
-/** Sends a request to a site's backup program, and waits until it succeeds or fails. */
+/** Sends a request to a site's backup program, and waits until it succeeds or fails. After a timeout or Ctrl-C, withdraws the request, so that it can't start later. */
 export async function askForBackup(
   place: Place,
   store: string,
-  wish: Omit<BackupRequest, "id">,
+  wish: Omit<BackupRequest, "id" | "startBy">,
   timeoutMs: number,
-): Promise<{ readonly answer: BackupAnswer; readonly status: BackupStatus }> {
-  const request: BackupRequest = { id: randomUUID(), ...wish };
-  await put(place, store, request);
-  const deadline = performance.now() + timeoutMs;
+): Promise<Answered> {
+  const id = randomUUID();
+  const message = `interrupted. If the backup program at ${place.name} has already started the request, it continues: see \`holdfast backups\``;
+  return await interruptible(message, async (signal) => {
+    try {
+      await put(place, store, (_, now) =>
+        JSON.stringify({ ...wish, id, startBy: new Date(now + START_WITHIN_MS).toISOString() } satisfies BackupRequest),
+      );
+      return await untilAnswered(place, store, id, timeoutMs, signal);
+    } catch (error) {
+      // Keep a later request from another command. If the cluster doesn't respond, the request expires.
+      await put(place, store, (stored) => (stored.includes(id) ? "" : stored)).catch(() => undefined);
+      throw error;
+    }
+  });
+}
+
+interface Answered {
+  readonly answer: BackupAnswer;
+  readonly status: BackupStatus;
+}
+
+async function untilAnswered(
+  place: Place,
+  store: string,
+  id: string,
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<Answered> {
+  const began = performance.now();
+  let patienceMs = Math.min(timeoutMs, START_WITHIN_MS);
   let lost = silent(place, "its backup program doesn't respond");
-  while (performance.now() < deadline) {
+  while (performance.now() - began < patienceMs) {
     try {
       const status = statusOf(await getConfigMap(place, store));
       const answer = status?.answer;
-      if (status && answer?.id === request.id) {
+      if (status && answer?.id === id) {
         if (answer.state !== "accepted") return { answer, status };
+        patienceMs = timeoutMs;
         lost = { site: place.name, state: "unreachable", reason: "its backup program is still working on the request" };
       }
     } catch (error) {
       lost = lostSite(place.name, error);
     }
-    await sleep(LOOK_MS);
+    await sleep(LOOK_MS, undefined, { signal });
   }
   throw noneResponds([lost]);
 }
 
-async function put(place: Place, store: string, request: BackupRequest): Promise<void> {
+/** Changes the stored request. `now` is the time on the cluster's clock, because this machine's may differ. */
+async function put(place: Place, store: string, change: (stored: string, now: number) => string): Promise<void> {
   for (let tries = 1; ; tries += 1) {
     try {
+      const { clock } = await withCluster(place, (cluster, signal) => cluster.report(signal));
       const configMap = await getConfigMap(place, store);
-      const data = { ...(configMap["data"] as object | undefined), "request.json": JSON.stringify(request) };
+      const stored = configMap["data"] as Readonly<Record<string, string>> | undefined;
+      const data = { ...stored, "request.json": change(stored?.["request.json"] ?? "", Date.now() + clock.offsetMs) };
       await withCluster(place, (cluster, signal) => cluster.replace({ ...configMap, data }, signal));
       return;
     } catch (error) {

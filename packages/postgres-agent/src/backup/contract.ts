@@ -72,6 +72,8 @@ export interface RehearsalStatus {
 export interface BackupRequest {
   readonly id: string;
   readonly kind: "backup" | "restore" | "end-restored" | "rehearse";
+  /** The request isn't started after this time, on the cluster's clock. */
+  readonly startBy: string;
   /** Point in time to restore. Default: the latest. */
   readonly toTime?: string;
   /** True if the restored data replaces a store whose data is lost at every site. */

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { findBinaries } from "../binaries.ts";
+import { askCluster } from "../cluster-api.ts";
 import { followSecrets } from "../config.ts";
 import { createLog } from "../log.ts";
 import { chooseRunAs } from "../run-as.ts";
@@ -59,7 +60,11 @@ export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> 
   const ended = new AbortController();
   const { signal } = ended;
   process.once("SIGTERM", () => ended.abort()).once("SIGINT", () => ended.abort());
-  const exchange = new StatusExchange(environment, config.nodeName, log);
+  const exchange = new StatusExchange(
+    (method, body) => askCluster(environment, method, environment["BACKUP_MAP"] ?? "", body),
+    config.nodeName,
+    log,
+  );
   const targets = plan.targets.map((target) => ({
     name: target.name,
     isEncrypted: target.kind === "site" || target.encrypted,

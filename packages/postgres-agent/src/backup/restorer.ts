@@ -19,7 +19,7 @@ interface Parts {
   readonly onChange: () => void;
 }
 
-type RestoreArguments = Omit<BackupRequest, "id" | "kind">;
+type RestoreArguments = Omit<BackupRequest, "id" | "kind" | "startBy">;
 
 /** Port of the server in a test restore. It differs from the port of a restored server, because both may run at the same time. */
 const REHEARSAL_PORT = 5433;

@@ -1,17 +1,21 @@
-import { askCluster } from "../cluster-api.ts";
 import type { Log } from "../log.ts";
 import type { BackupAnswer, BackupRequest, BackupStatus } from "./contract.ts";
 
 /** The status is written at least this often, and immediately after a change. */
 const WRITE_EVERY_MS = 15_000;
+const EXPIRED =
+  "the request expired before the backup program could start it. Nothing was changed. Run the command again";
 
 interface ConfigMap {
   readonly data?: { readonly "status.json"?: string; readonly "request.json"?: string };
 }
 
+/** Sends a request for the store's ConfigMap to the API server. */
+type AskConfigMap = (method: "GET" | "PATCH", body?: ConfigMap) => Promise<ConfigMap | undefined>;
+
 /** Exchanges requests and the status through a ConfigMap (contract.ts). */
 export class StatusExchange {
-  readonly #environment: NodeJS.ProcessEnv;
+  readonly #ask: AskConfigMap;
   readonly #site: string;
   readonly #log: Log;
   #isChanged = true;
@@ -21,8 +25,8 @@ export class StatusExchange {
   #answer: BackupAnswer | undefined;
   #lastError = "";
 
-  constructor(environment: NodeJS.ProcessEnv, site: string, log: Log) {
-    this.#environment = environment;
+  constructor(ask: AskConfigMap, site: string, log: Log) {
+    this.#ask = ask;
     this.#site = site;
     this.#log = log;
   }
@@ -42,6 +46,13 @@ export class StatusExchange {
       this.#log.info({ request: request.kind, state }, message);
       this.changed();
     };
+    // An abandoned restore must not replace the data days later. A request without a valid time counts as expired.
+    if (!(Date.now() <= Date.parse(request.startBy))) {
+      this.#answer = { id: request.id, state: "failed", message: EXPIRED };
+      this.#log.warn({ request: request.kind }, EXPIRED);
+      this.changed();
+      return;
+    }
     answer("accepted", `started the request: ${request.kind}`);
     action(request).then(
       (message) => answer("done", message),
@@ -51,16 +62,15 @@ export class StatusExchange {
 
   /** Reads the latest request, and writes the status if it is due. If the API server is down, backups continue. */
   async exchange(status: Omit<BackupStatus, "site" | "at" | "answer">): Promise<void> {
-    const path = this.#environment["BACKUP_MAP"] ?? "";
     try {
-      const configMap = await askCluster<ConfigMap>(this.#environment, "GET", path);
+      const configMap = await this.#ask("GET");
       this.#read(configMap);
       if (!this.#isChanged && performance.now() - this.#wroteAt < WRITE_EVERY_MS) return;
       this.#isChanged = false;
       this.#wroteAt = performance.now();
       const answer = this.#answer && { answer: this.#answer };
       const written: BackupStatus = { site: this.#site, at: new Date().toISOString(), ...status, ...answer };
-      await askCluster(this.#environment, "PATCH", path, { data: { "status.json": JSON.stringify(written) } });
+      await this.#ask("PATCH", { data: { "status.json": JSON.stringify(written) } });
       this.#lastError = "";
     } catch (error) {
       this.#isChanged = true;

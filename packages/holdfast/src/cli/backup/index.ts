@@ -19,7 +19,7 @@ const TIMEOUT_MS = 3_600_000;
 export const register: Register = (command, terminal) => {
   addFileArgument(command.argument("<store>", "name of a store in the fleet file"))
     .addOption(
-      new Option("--timeout <duration>", "how long to wait; the backup continues after the timeout")
+      new Option("--timeout <duration>", "how long to wait; a backup that has started continues after the timeout")
         .argParser(parseTimeout)
         .default(TIMEOUT_MS, formatDuration(TIMEOUT_MS)),
     )

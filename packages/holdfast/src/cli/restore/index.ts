@@ -36,7 +36,7 @@ export const register: Register = (command, terminal) => {
     .option("--replace-lost", "replace the data of a store that was lost at all sites")
     .option("--end", "stop the restored server and delete its data")
     .addOption(
-      new Option("--timeout <duration>", "how long to wait; the restore continues after the timeout")
+      new Option("--timeout <duration>", "how long to wait; a restore that has started continues after the timeout")
         .argParser(parseTimeout)
         .default(RESTORE_TIMEOUT_MS, formatDuration(RESTORE_TIMEOUT_MS)),
     )
