@@ -4,6 +4,7 @@ import { Archiver, type ArchiverParts, type ArchiveSource } from "./archiver.ts"
 import { chooseArchive, findRival, readArchives, type StoredArchive } from "./catalogue.ts";
 import type { ArchiveStatus } from "./contract.ts";
 import { restore, type RestoreParts } from "./restore.ts";
+import { keysFor, type Keys } from "./sealing.ts";
 import { NothingToRestore, type BackupTool, type Restored, type RestoreOptions } from "./tool.ts";
 
 type Parts = RestoreParts & Omit<ArchiverParts, "server">;
@@ -47,12 +48,14 @@ export class ArchiveTool implements BackupTool {
       throw new Error(`this site reads only the targets ${this.#sources.map(({ name }) => name).join(", ")}`);
     if (options.isRehearsal !== true) await Promise.all(this.#archivers.map((archiver) => archiver.catchUp()));
     const problems: string[] = [];
-    const found: (StoredArchive & { readonly name: string })[] = [];
-    for (const { name, open } of sources) {
+    const found: (StoredArchive & { readonly name: string; readonly keys: Keys })[] = [];
+    for (const source of sources) {
+      const { name, open } = source;
+      const keys = keysFor(source, this.#parts.keys);
       try {
         const limited = AbortSignal.any([signal, AbortSignal.timeout(LIST_WITHIN_MS)]);
-        const archives = await readArchives(await open(), this.#parts.plan.store, this.#parts.keys, limited);
-        found.push(...archives.map((each) => ({ name, ...each })));
+        const archives = await readArchives(await open(), this.#parts.plan.store, keys, limited);
+        found.push(...archives.map((each) => ({ name, keys, ...each })));
       } catch (error) {
         problems.push(`can't read ${name}: ${messageOf(error)}`);
       }
@@ -69,7 +72,7 @@ export class ArchiveTool implements BackupTool {
     const rival = options.isRehearsal === true ? undefined : findRival(wanted, best, moment);
     if (rival) problems.push(`another database of this store has later changes: see --archive ${rival.id}`);
     try {
-      const restored = await restore(this.#parts, { ...options, ...best });
+      const restored = await restore({ ...this.#parts, keys: best.keys }, { ...options, ...best });
       const warnings = [restored.warning ?? [], problems].flat();
       return { ...restored, target: best.name, warning: warnings.join("; ") || undefined };
     } catch (error) {

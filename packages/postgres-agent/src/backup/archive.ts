@@ -170,6 +170,7 @@ export function parseBaseBackup(text: string): BaseBackup {
     parseLsn(backup.end) !== undefined &&
     (backup.rows === undefined || parseLsn(backup.rows.position) !== undefined) &&
     [backup.startedAt, backup.endedAt].every((time) => !Number.isNaN(Date.parse(time))) &&
+    backup.parts.length > 0 &&
     backup.parts.every(({ name, sha256 }) => !name.includes("/") && /^[0-9a-f]{64}$/.test(sha256));
   if (!isRight) throw new Error("backup.json isn't valid");
   return backup;

@@ -9,13 +9,13 @@ import { close, connect } from "../session.ts";
 import { backupSlotName, keepBackupSlots } from "../slots.ts";
 import { examineUpstream, resolveUpstream, timelineHistory, withUpstream } from "../upstream.ts";
 import { isUnbroken, runOf, SEGMENT_BYTES, windowsOf } from "./archive.ts";
-import { CatalogueReader, endOf, readArchives, type Catalogue } from "./catalogue.ts";
+import { CatalogueReader, endOf, listWal, readArchives, type Catalogue } from "./catalogue.ts";
 import type { ArchiveStatus } from "./contract.ts";
 import type { BackupPlan } from "./plan.ts";
 import { countRows, type RowCounts } from "./row-counts.ts";
 import { advanceSlot, endOfWal, ensureSlot, isOverLimit, isRelieved } from "./source-server.ts";
 import { isDue } from "./schedule.ts";
-import { seal, suffixFor, type Keys } from "./sealing.ts";
+import { keysFor, seal, suffixFor, type Keys } from "./sealing.ts";
 import { clockOfTarget, prune } from "./prune.ts";
 import { below } from "./target-below.ts";
 import { takeBackup } from "./take-backup.ts";
@@ -84,10 +84,10 @@ export class Archiver {
   readonly #requests: ((error?: Error) => void)[] = [];
   readonly #catchingUp: (() => void)[] = [];
 
-  constructor({ name, open, isEncrypted = true }: ArchiveSource, parts: ArchiverParts) {
-    this.name = name;
-    this.#open = open;
-    this.#parts = isEncrypted ? parts : { ...parts, keys: { ...parts.keys, recipients: [] } };
+  constructor(source: ArchiveSource, parts: ArchiverParts) {
+    this.name = source.name;
+    this.#open = source.open;
+    this.#parts = { ...parts, keys: keysFor(source, parts.keys) };
   }
 
   get status(): ArchiveStatus {
@@ -155,7 +155,7 @@ export class Archiver {
         plan.targets.map(({ name }) => name),
       );
       const kept = await ensureSlot(client, slot);
-      const wal = await target.list("wal/", signal);
+      const wal = await listWal(target, keys, signal);
       const { gap, ...from } = whereToStart(wal, { ...source, kept });
       if (await this.#isRelieved(client)) {
         await advanceSlot(client, slot, from.position);

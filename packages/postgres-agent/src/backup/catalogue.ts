@@ -8,7 +8,7 @@ import {
   type BaseBackup,
   type Timelines,
 } from "./archive.ts";
-import { unseal, type Keys } from "./sealing.ts";
+import { isAccepted, unseal, type Keys } from "./sealing.ts";
 import { below } from "./target-below.ts";
 import type { BackupTarget, StoredObject } from "./targets/target.ts";
 
@@ -34,8 +34,8 @@ export class CatalogueReader {
   async read(signal: AbortSignal): Promise<Catalogue> {
     // List backups before WAL, so that the WAL of every listed backup is included.
     const base = await this.#target.list("base/", signal);
-    const wal = await this.#target.list("wal/", signal);
-    const names = new Set(base.map((object) => object.name));
+    const wal = await listWal(this.#target, this.#keys, signal);
+    const names = new Set(base.map(({ name }) => name).filter((name) => isAccepted(name, this.#keys)));
     const backups: BaseBackup[] = [];
     for (const { name } of base.filter((object) => object.name.endsWith("/backup.json"))) {
       const known = this.#known.get(name) ?? (await this.#describe(name, signal));
@@ -73,6 +73,10 @@ export class CatalogueReader {
       return undefined;
     }
   }
+}
+
+export async function listWal(target: BackupTarget, keys: Keys, signal: AbortSignal): Promise<readonly StoredObject[]> {
+  return (await target.list("wal/", signal)).filter(({ name }) => isAccepted(name, keys));
 }
 
 export interface StoredArchive {

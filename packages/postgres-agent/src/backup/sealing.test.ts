@@ -47,3 +47,9 @@ it("ends with the source's error, so that half a database never looks whole", as
   source.destroy(new Error("the server is gone"));
   await expect(read(sealed)).rejects.toThrow("the server is gone");
 });
+
+it("refuses a plain object in an encrypted target, whatever its name is", async () => {
+  const plain = await seal(content, { recipients: [] });
+  await expect(unseal("segment.gz", plain, keys)).rejects.toThrow();
+  await expect(unsealStream("segment.gz", Readable.from([plain]), keys).then(read)).rejects.toThrow();
+});

@@ -28,6 +28,16 @@ export function suffixFor({ recipients }: Pick<Keys, "recipients">): string {
   return recipients.length === 0 ? COMPRESSED : ENCRYPTED;
 }
 
+/** False for a plain object in an encrypted target. Write access to the target is enough to create one, so it is never used. */
+export function isAccepted(name: string, { recipients }: Pick<Keys, "recipients">): boolean {
+  return recipients.length === 0 || name.replace(/\.\d+$/, "").endsWith(ENCRYPTED);
+}
+
+/** Returns the keys for one target. Without encryption it has no recipients, but its older encrypted objects can still be read. */
+export function keysFor({ isEncrypted = true }: { readonly isEncrypted?: boolean }, keys: Keys): Keys {
+  return isEncrypted ? keys : { ...keys, recipients: [] };
+}
+
 export async function seal(content: Uint8Array, { recipients }: Pick<Keys, "recipients">): Promise<Buffer> {
   const compressed = await promisify(gzip)(content, { chunkSize, level: LEVEL });
   return recipients.length === 0 ? compressed : Buffer.from(await encrypterFor(recipients).encrypt(compressed));
@@ -55,17 +65,17 @@ async function* inChunks(content: AsyncIterable<Buffer>): AsyncGenerator<Buffer>
   yield Buffer.concat(pieces);
 }
 
-/** Decrypts and decompresses an object. Throws if the content was changed or no key matches. The suffix of `name` shows if it is encrypted. */
-export async function unseal(name: string, content: Buffer, keys: Pick<Keys, "identities">): Promise<Buffer> {
-  const compressed = name.endsWith(ENCRYPTED)
+/** Decrypts and decompresses an object. Throws if the content was changed or no key matches. In an encrypted target, it also throws for a plain object. */
+export async function unseal(name: string, content: Buffer, keys: Keys): Promise<Buffer> {
+  const compressed = mustDecrypt(name, keys)
     ? Buffer.from(await decrypterFor(keys).decrypt(content).catch(explainKey))
     : content;
   return await promisify(gunzip)(compressed, { chunkSize });
 }
 
-export async function unsealStream(name: string, content: Readable, keys: Pick<Keys, "identities">): Promise<Readable> {
+export async function unsealStream(name: string, content: Readable, keys: Keys): Promise<Readable> {
   const plain = createGunzip({ chunkSize });
-  const compressed = name.endsWith(ENCRYPTED)
+  const compressed = mustDecrypt(name, keys)
     ? Readable.fromWeb(
         (await decrypterFor(keys)
           .decrypt(Readable.toWeb(content) as ReadableStream<Uint8Array>)
@@ -74,6 +84,10 @@ export async function unsealStream(name: string, content: Readable, keys: Pick<K
     : content;
   compressed.on("error", (error) => plain.destroy(error)).pipe(plain);
   return plain;
+}
+
+function mustDecrypt(name: string, { recipients }: Keys): boolean {
+  return recipients.length > 0 || name.endsWith(ENCRYPTED);
 }
 
 function explainKey(error: unknown): never {
