@@ -90,10 +90,10 @@ export class Restorer {
       lastCommit && `. Last restored transaction: ${lastCommit}`,
       warning && `. Warning: ${warning}`,
     ].join("");
+    if ((inPlace === true || replacesLost === true) && warning !== undefined && from === undefined)
+      throw new Error(`${warning}. The store is unchanged. To use this data anyway, add --from ${target}`);
     if (inPlace === true) {
       if (plan.server === undefined) throw new Error(`${config.nodeName} has no server for ${plan.store}`);
-      if (warning !== undefined && from === undefined)
-        throw new Error(`${warning}. The store is unchanged. To use this data anyway, add --from ${target}`);
       const isFinal = await replaceInPlace(config, plan.server, restored, signal);
       await this.#delete();
       const caveat = isFinal
