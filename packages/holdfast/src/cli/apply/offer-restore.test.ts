@@ -12,12 +12,20 @@ it.each([
   ["offers nothing to a new store", 2, { earlier: [] }, /^$/],
   ["offers nothing if one site was rebuilt", 1, { earlier }, /^$/],
   ["offers nothing if the store found its old volumes", 2, { earlier, backups: [old] }, /^$/],
+  [
+    "says that it couldn't read a target",
+    2,
+    { problem: { message: "denied", since: "" } },
+    /Couldn't check.*seattle -> s3: denied/,
+  ],
 ])("apply %s", async (_, sites, archive, expected) => {
   const places = new SimulatedPlaces();
   for (const site of ["seattle", "portland"])
     await places.backsUp(site, { targets: [{ target: "s3", windows: [], backups: [], ...archive }] });
   const changes = [{ action: "create", reference: { kind: "StatefulSet", name: "ratings-db" } }];
   const plans = Array(sites).fill({ changes }) as ObservedFleet["plans"];
-  const { err } = await capture((terminal) => offerRestore(places, { plans }, { began: now, mayAsk: false }, terminal));
+  const { err } = await capture((terminal) =>
+    offerRestore(places, { plans }, { began: now, mayAsk: false, timeoutMs: 0 }, terminal),
+  );
   expect(err).toMatch(expected);
 });

@@ -14,7 +14,11 @@ const REPORT_WITHIN_MS = 15_000;
 export async function offerRestore(
   found: FleetPlaces,
   { plans }: Pick<ObservedFleet, "plans">,
-  { began, mayAsk }: { readonly began: Date; readonly mayAsk: boolean },
+  {
+    began,
+    mayAsk,
+    timeoutMs = REPORT_WITHIN_MS,
+  }: { readonly began: Date; readonly mayAsk: boolean; readonly timeoutMs?: number },
   terminal: Terminal,
 ): Promise<void> {
   for (const store of found.fleet.stores) {
@@ -24,9 +28,13 @@ export async function offerRestore(
         ({ action, reference: { kind, name } }) => action === "create" && kind === "StatefulSet" && name === store.name,
       );
     if (store.engine !== "postgresql" || created.length < store.sites.length) continue;
-    const archives = await archivesOf(found, store.name);
+    const { archives, unread } = await archivesOf(found, store.name, timeoutMs);
     // The servers reused the data on their existing volumes.
     if (archives.some(({ backups }) => backups.some(({ endedAt }) => new Date(endedAt) < began))) continue;
+    if (unread.length > 0) {
+      terminal.err(`\nCouldn't check all targets for earlier backups of ${store.name} (${unread.join("; ")}).\n`);
+      terminal.err("If you are rebuilding this store, run `holdfast backups` before you let users in.\n");
+    }
     const [newest] = archives.flatMap(({ earlier = [] }) => earlier).sort((a, b) => b.to.localeCompare(a.to));
     if (newest === undefined) continue;
     const { archive, to } = newest;
@@ -37,13 +45,27 @@ export async function offerRestore(
   }
 }
 
-/** Waits until the backup programs have read their targets. */
-async function archivesOf(found: FleetPlaces, name: string): Promise<readonly ArchiveStatus[]> {
-  const deadline = performance.now() + REPORT_WITHIN_MS;
+/** Waits until the backup programs have read their targets. `unread` describes each target that they haven't read in time. */
+async function archivesOf(
+  found: FleetPlaces,
+  name: string,
+  timeoutMs: number,
+): Promise<{ readonly archives: readonly ArchiveStatus[]; readonly unread: readonly string[] }> {
+  const deadline = performance.now() + timeoutMs;
   for (;;) {
     const sites = (await readFleetBackups(found)).find(({ store }) => store === name)?.sites ?? [];
-    if (sites.every(({ status }) => status?.targets.every(({ earlier }) => earlier)) || performance.now() > deadline)
-      return sites.flatMap(({ status }) => status?.targets.filter(({ earlier }) => earlier) ?? []);
+    const unread = sites.flatMap(
+      ({ place, status, lost }) =>
+        status?.targets
+          .filter(({ earlier }) => earlier === undefined)
+          .map(({ target, problem }) => `${place.name} -> ${target}: ${problem?.message ?? "not read yet"}`) ??
+        `${place.name}: ${lost?.reason ?? "no report"}`,
+    );
+    if (unread.length === 0 || performance.now() > deadline)
+      return {
+        archives: sites.flatMap(({ status }) => status?.targets.filter(({ earlier }) => earlier) ?? []),
+        unread,
+      };
     await sleep(LOOK_MS);
   }
 }
