@@ -153,6 +153,11 @@ describe("a test restore", () => {
     await expect(rehearse()).rejects.toThrow("the table public.fruit has 2 rows, but had 3 at backup time");
   });
 
+  it("doesn't unpack a backup that would fill the volume", async () => {
+    damage(/backup\.json/, (content) => String(content).replace(/"databaseBytes": \d+/, '"databaseBytes": 1e18'));
+    await expect(rehearse()).rejects.toThrow(/the restore needs .* free\. Enlarge the volume/);
+  });
+
   it("finds an index that doesn't match its table", async () => {
     const key = (text: string) =>
       `create or replace function key(text) returns text language plpgsql immutable as 'begin return ${text}; end'`;

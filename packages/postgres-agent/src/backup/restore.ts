@@ -18,6 +18,7 @@ import type { RunAs } from "../run-as.ts";
 import { PostgresServer } from "../server.ts";
 import { OWN_OPTIONS } from "../session.ts";
 import { FILES, renderAccess, renderLines, renderSettings } from "../settings.ts";
+import { formatBytes, reserveBytes, Volume } from "../volume.ts";
 import { backupsFor, runOf, type BaseBackup } from "./archive.ts";
 import type { StoredArchive } from "./catalogue.ts";
 import { compareRows } from "./row-counts.ts";
@@ -141,6 +142,7 @@ async function unpackNewest(parts: RestoreParts, request: RestoreRequest): Promi
   for (const [index, backup] of backups.entries()) {
     parts.log.info({ backup: backup.id, until: moment?.toISOString() }, "restoring a backup");
     await makeEmptyFolder(folder);
+    await requireSpace(folder, backup);
     try {
       await unpackBackup(parts, request, backup);
       return backup;
@@ -152,6 +154,17 @@ async function unpackNewest(parts: RestoreParts, request: RestoreRequest): Promi
     }
   }
   throw new Error("there is no complete backup");
+}
+
+/** The volume also stores the archive of another site, which would fall behind if a restore filled it. */
+async function requireSpace(folder: string, { databaseBytes }: BaseBackup): Promise<void> {
+  const space = await new Volume(folder).lookNow();
+  if (space === undefined) return;
+  const needed = databaseBytes + reserveBytes(space.totalBytes);
+  if (space.freeBytes < needed)
+    throw new Error(
+      `the restore needs ${formatBytes(needed)}, but this site's backup volume has ${formatBytes(space.freeBytes)} free. Enlarge the volume, or delete a restored server with \`holdfast restore --end\``,
+    );
 }
 
 async function unpackBackup(

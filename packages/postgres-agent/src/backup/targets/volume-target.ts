@@ -17,7 +17,7 @@ export interface VolumeLocation {
 
 const MEANINGS: Readonly<Record<number, string>> = {
   401: "refused the signature: the sites' Secrets differ",
-  507: "has no space left",
+  507: "has no space left. Enlarge it, or lower `keep` in the fleet file",
 };
 
 /** The backup volume of another site (volume-server.ts). */
