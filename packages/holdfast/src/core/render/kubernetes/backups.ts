@@ -143,6 +143,7 @@ function renderStatefulSet(
                   value: JSON.stringify({
                     memoryBytes: quantityBytes(RESTORED_MEMORY),
                     ...(store.extensions.length === 0 ? {} : { extensions: store.extensions }),
+                    ...(store.roles === undefined ? {} : { roles: store.roles }),
                     ...(store.mongodbGateway === undefined ? {} : { documentdb: true }),
                   }),
                 },

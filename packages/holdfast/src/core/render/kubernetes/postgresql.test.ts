@@ -2,6 +2,8 @@ import { expect, it } from "vitest";
 import { parseFleet } from "../../spec/index.ts";
 import type { PostgresqlStore, SiteName } from "../../spec/index.ts";
 import { exampleText } from "../../spec/testing/examples.ts";
+import { backupsAt } from "./backup-plan.ts";
+import { renderBackups } from "./backups.ts";
 import { indexFleet, siteContext } from "./context.ts";
 import { renderPostgresql } from "./postgresql.ts";
 import { secretsAt } from "./secrets.ts";
@@ -11,7 +13,8 @@ function render(line: string) {
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   const context = siteContext(indexFleet(parsed.value), "seattle" as SiteName);
   const manifests = JSON.stringify(renderPostgresql(context, parsed.value.stores[0] as PostgresqlStore));
-  return { manifests, keys: secretsAt(context).flatMap(({ keys }) => keys) };
+  const backups = JSON.stringify(backupsAt(context).map((planned) => renderBackups(context, planned)));
+  return { manifests, backups, keys: secretsAt(context).flatMap(({ keys }) => keys) };
 }
 
 it("gives parallel queries more shared memory than a container's 64 MiB (A14)", () => {
@@ -34,4 +37,8 @@ it("passes roles to the agent, and gives each a password of its own (A17)", () =
       template: "postgresql://{username}_reports:{role-reports-password}@ratings-db-rw:5432/ratings",
     },
   });
+});
+
+it("passes roles to the backup pod, so that they can log in to a restored server", () => {
+  expect(render("roles: { reports: {} }").backups.replaceAll("\\", "")).toContain('"roles":{"reports":');
 });
