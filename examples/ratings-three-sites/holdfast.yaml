@@ -235,7 +235,7 @@ backups:
     schedule: "0 2 * * *"
     keep: 14
     # Each Hub's backups are stored at another Hub.
-    targets: [orlando, seattle, denver]
+    targets: [orlando, seattle]
     rehearsal: "0 6 * * 0"
 
 monitoring:

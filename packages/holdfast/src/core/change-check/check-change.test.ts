@@ -25,7 +25,6 @@ const three = "ratings-three-sites";
 const without: Record<"denver", readonly Edit[]> = {
   denver: [
     ["sites: [seattle, orlando, denver]", "sites: [seattle, orlando]"],
-    ["targets: [orlando, seattle, denver]", "targets: [orlando, seattle]"],
     ["    denver: denver-hub\n", ""],
     ["stages: [denver, orlando, seattle]", "stages: [orlando, seattle]"],
     ["roles: [{ plane: azure, role: Contributor, sites: [denver] }]", "roles: []"],

@@ -32,6 +32,12 @@ describe("backup-elsewhere (R83, R99)", () => {
       findings: ["warning backups[0].targets", "warning backups[0].targets"],
     },
     {
+      what: "warns of a target that never receives a backup",
+      example: "ratings-three-sites",
+      edits: [["targets: [orlando, seattle]", "targets: [orlando, seattle, denver]"]],
+      findings: ["warning backups[0].targets[2]"],
+    },
+    {
       what: "warns of a store without a backup",
       example: "ratings",
       edits: [[BACKUPS, "backups: []\n"]],

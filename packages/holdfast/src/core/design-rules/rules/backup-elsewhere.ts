@@ -22,7 +22,19 @@ export const backupElsewhere: DesignRule = {
     }
     for (const [index, backup] of backups.entries()) {
       const store = stores.find((one) => one.name === backup.store);
-      if (store === undefined || backup.external.length > 0) continue;
+      if (store === undefined) continue;
+      const used = [...dataSites(store)].map((site) => backup.targets.find((target) => target !== site));
+      for (const [position, target] of backup.targets.entries()) {
+        // The only site with data has no other site to receive backups from.
+        if (used.includes(target) || [...dataSites(store)].every((site) => site === target)) continue;
+        yield {
+          path: ["backups", index, "targets", position],
+          severity: "warning",
+          message: `${target} never receives backups of ${store.name}: each site sends them only to the first target other than itself`,
+          hint: `Remove ${target} from \`targets\`, or move it to the front. For another copy, add a target under \`external\`.`,
+        };
+      }
+      if (backup.external.length > 0) continue;
       for (const site of dataSites(store)) {
         if (!backup.targets.some((target) => target !== site)) {
           yield {

@@ -15,7 +15,7 @@ export const backup = z
     keep: s.integer(1, 10_000).prefault(7).meta({ description: "Number of backups to keep." }),
     targets: z.array(s.siteName()).prefault([]).meta({
       description:
-        "Sites that store backups, in order of preference. A backup goes to the first one other than the site where it was taken.",
+        "Sites that store backups. Each site sends its backups only to the first one other than itself. There is no fallback if that site is down.",
     }),
     port: s.tcpPort().prefault(9000).meta({
       description: "Port at `addresses.peering.dataHost` where a site receives backups from others.",
