@@ -23,12 +23,13 @@ type Fault = <T>(request: string, send: () => Promise<T>) => Promise<T>;
 
 export type BackupSite = Awaited<ReturnType<typeof startBackups>>;
 
-/** Runs the parts of the backup program for a server in this process, ten times as fast, with folders as targets. */
+/** Runs the parts of the backup program for a server in this process, ten times as fast, with folders as targets unless `vault` is given. */
 export async function startBackups(
   fleet: AgentFleet,
   server: AgentProcess,
   targets: readonly string[],
   environment: Record<string, string> = {},
+  vault?: BackupTarget,
 ) {
   const folder = join(fleet.folder, `backups-of-${server.name}`);
   mkdirSync(folder, { recursive: true });
@@ -74,7 +75,7 @@ export async function startBackups(
       list: (prefix) => ask(`list ${prefix}`, () => files.list(prefix)),
       remove: (object) => ask(`remove ${object}`, () => files.remove(object)),
     };
-    return { name, open: () => Promise.resolve(target) };
+    return { name, open: () => Promise.resolve((name === "vault" && vault) || target) };
   };
   const keys = await keysOf(ageIdentity(randomBytes(32)), []);
   const runAs = await chooseRunAs(await findBinaries(config), config);

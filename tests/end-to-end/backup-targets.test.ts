@@ -15,6 +15,9 @@ import {
   type TargetUnderTest,
 } from "../../packages/postgres-agent/src/backup/targets/target.conformance.ts";
 import { makeTlsFiles } from "../../packages/postgres-agent/src/testing/tls-files.ts";
+import { startBackups, type BackupSite } from "./backup-site.ts";
+import { describeTool } from "./backup-tool.conformance.ts";
+import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
 
 /** These tests use MinIO for S3, and Microsoft's emulator from npm for Azure Blob Storage. */
 const hasProgram = (name: string): boolean => spawnSync("sh", ["-c", `command -v ${name}`]).status === 0;
@@ -130,6 +133,30 @@ describe.skipIf(!hasProgram("minio") && !inCi)("S3 (R98, R99)", () => {
     const target = await openTarget(s3Location);
     await target.put("skewed", Buffer.from("x"), signal);
     expect(String(await target.get("skewed", signal))).toBe("x");
+  });
+
+  describe("with real servers", () => {
+    let fleet: AgentFleet;
+    let primary: AgentProcess;
+    let standby: AgentProcess;
+    let site: BackupSite;
+    beforeAll(async () => {
+      fleet = new AgentFleet();
+      [primary, standby] = await Promise.all([fleet.add("seattle"), fleet.add("portland")]);
+      await primary.become("primary", 1, { standbys: ["portland"] });
+      await standby.become("standby", 1, { upstream: primary.upstream });
+      await primary.become("primary", 1, { revision: 1, standbys: ["portland"], syncStandbys: ["portland"] });
+      site = await startBackups(fleet, standby, ["vault"], {}, await openTarget({ ...s3Location, prefix: "tool/" }));
+    });
+    afterAll(async () => {
+      try {
+        await site.close();
+      } finally {
+        await fleet.close();
+      }
+    });
+
+    describeTool("An archive in a bucket", () => ({ site, primary, standby }));
   });
 
   describe("with wrong credentials", () => {
