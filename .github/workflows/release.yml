@@ -25,6 +25,10 @@ jobs:
         with: { node-version: 24 }
       - run: npm ci
       - run: npm run check
+      - name: Test what ships
+        run: |
+          node scripts/build.mjs
+          npx vitest run --project end-to-end tests/end-to-end/npm-package.test.ts tests/end-to-end/shipped-program.test.ts
       - name: The tag is the package's version
         run: test "$TAG" = "v$(node packages/holdfast/bin/holdfast.js --version)"
       - name: Pack
@@ -48,9 +52,13 @@ jobs:
           PASSWORD: ${{ secrets.IMAGE_REGISTRY_PASSWORD }}
       - name: Publish the npm package
         # Without ./ npm looks for a repository on GitHub.
-        run: npm publish ./release/holdfast-*.tgz --provenance --access public
-      - name: Publish the release
-        run: gh release create "$TAG" release/* --verify-tag --title "$TAG" --notes-file notes.md
+        # A prerelease, such as 0.2.0-rc.1, must not become what `npm install holdfast` installs.
+        run: npm publish ./release/holdfast-*.tgz --provenance --access public --tag "$NPM_TAG"
         env:
+          NPM_TAG: ${{ contains(github.ref_name, '-') && 'next' || 'latest' }}
+      - name: Publish the release
+        run: gh release create "$TAG" release/* --verify-tag --title "$TAG" --notes-file notes.md --prerelease="$IS_PRERELEASE"
+        env:
+          IS_PRERELEASE: ${{ contains(github.ref_name, '-') }}
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

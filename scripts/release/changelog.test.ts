@@ -25,3 +25,10 @@ it.each(["release.yml", "docs.yml"])("has a workflow that GitHub accepts: %s", a
   if (value !== undefined) await parser.convertWorkflowTemplate(context, value);
   expect(context.errors.getErrors().map(({ message }) => message)).toEqual([]);
 });
+
+const workflow = readFileSync(new URL("../../.github/workflows/release.yml", import.meta.url), "utf8");
+
+it("tests the package before it publishes anything, and doesn't publish a prerelease as latest", () => {
+  expect(workflow).toMatch(/npm-package\.test\.ts.*shipped-program\.test\.ts.*images push.*npm publish/s);
+  expect(workflow).toMatch(/npm publish .* --tag "\$NPM_TAG"/);
+});
