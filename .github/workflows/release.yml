@@ -38,6 +38,9 @@ jobs:
           npm pkg set --workspace holdfast "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
           npm pack --workspace holdfast --pack-destination release
           node packages/holdfast/bin/holdfast.js images save release/holdfast-images.tar --registry "$IMAGE_REGISTRY"
+          # `holdfast images` can't assemble this image, because its programs come from Debian's packages.
+          docker build --file images/Dockerfile --target holdfast-documentdb --tag "$IMAGE_REGISTRY/holdfast-documentdb:${TAG#v}" .
+          docker save --output release/holdfast-documentdb.tar "$IMAGE_REGISTRY/holdfast-documentdb:${TAG#v}"
           (cd release && sha256sum -- * > SHA256SUMS)
           npx tsx scripts/release/print-notes.ts > notes.md
         env:
@@ -46,6 +49,7 @@ jobs:
         run: |
           printf '%s' "$PASSWORD" | docker login "${IMAGE_REGISTRY%%/*}" --username "$NAME" --password-stdin
           node packages/holdfast/bin/holdfast.js images push --registry "$IMAGE_REGISTRY"
+          docker push "$IMAGE_REGISTRY/holdfast-documentdb:${TAG#v}"
         env:
           IMAGE_REGISTRY: ${{ vars.IMAGE_REGISTRY }}
           NAME: ${{ secrets.IMAGE_REGISTRY_USER }}

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import type * as Parser from "@actions/workflow-parser";
 import { expect, it } from "vitest";
+import { recipes } from "../../packages/holdfast/src/container-images/recipes.ts";
 import { bundledPackage } from "../../packages/holdfast/src/core/render/testing/bundled-package.ts";
 import { notesOf, releaseChangelog } from "./changelog.ts";
 
@@ -31,4 +32,11 @@ const workflow = readFileSync(new URL("../../.github/workflows/release.yml", imp
 it("tests the package before it publishes anything, and doesn't publish a prerelease as latest", () => {
   expect(workflow).toMatch(/npm-package\.test\.ts.*shipped-program\.test\.ts.*images push.*npm publish/s);
   expect(workflow).toMatch(/npm publish .* --tag "\$NPM_TAG"/);
+});
+
+it("builds and pushes each image of the Dockerfile that `holdfast images` can't assemble", () => {
+  const dockerfile = readFileSync(new URL("../../images/Dockerfile", import.meta.url), "utf8");
+  const images = [...dockerfile.matchAll(/ AS (holdfast-\S+)/g)].map(([, name = ""]) => name);
+  for (const image of images.filter((each) => !recipes.some(({ name }) => name === each)))
+    expect(workflow).toMatch(new RegExp(`--target ${image} .*docker push "\\$IMAGE_REGISTRY/${image}:`, "s"));
 });
