@@ -23,12 +23,13 @@ type Fault = <T>(request: string, send: () => Promise<T>) => Promise<T>;
 
 export type BackupSite = Awaited<ReturnType<typeof startBackups>>;
 
-/** Runs the parts of the backup program for a server in this process, ten times as fast, with folders as targets. */
+/** Runs the parts of the backup program for a server in this process, ten times as fast, with folders as targets unless `vault` is given. */
 export async function startBackups(
   fleet: AgentFleet,
   server: AgentProcess,
   targets: readonly string[],
   environment: Record<string, string> = {},
+  vault?: BackupTarget,
 ) {
   const folder = join(fleet.folder, `backups-of-${server.name}`);
   mkdirSync(folder, { recursive: true });
@@ -49,14 +50,20 @@ export async function startBackups(
   const plan: { -readonly [K in keyof BackupPlan]: BackupPlan[K] } = {
     ...{
       store: "ratings-db",
-      sites: [],
       server: server.upstream,
       schedule,
       rehearsal: schedule,
       keep: 7,
       recipients: [],
     },
-    targets: targets.map((name) => ({ name, kind: "s3", container: "", encrypted: true, secret: "" })),
+    targets: targets.map((name) => ({
+      name,
+      kind: "s3",
+      container: "",
+      encrypted: true,
+      secret: "",
+      senders: [server.name],
+    })),
   };
   const faults: { vault?: Fault | undefined } = {};
   const source = (name: string) => {
@@ -68,7 +75,7 @@ export async function startBackups(
       list: (prefix) => ask(`list ${prefix}`, () => files.list(prefix)),
       remove: (object) => ask(`remove ${object}`, () => files.remove(object)),
     };
-    return { name, open: () => Promise.resolve(target) };
+    return { name, open: () => Promise.resolve((name === "vault" && vault) || target) };
   };
   const keys = await keysOf(ageIdentity(randomBytes(32)), []);
   const runAs = await chooseRunAs(await findBinaries(config), config);
@@ -89,7 +96,7 @@ export async function startBackups(
   }
   await until(({ backups }) => backups.length > 0);
   return {
-    ...{ folder, plan, keys, faults, tool, restorer, signal, until },
+    ...{ folder, config, plan, keys, faults, tool, restorer, signal, until },
     /** Restores, and returns the answer to a query. */
     restored: async (query: string, order: Partial<RestoreOptions> = {}): Promise<string> => {
       const restored = await tool.restore({ folder: join(folder, "queried"), port: 5434, signal, ...order });

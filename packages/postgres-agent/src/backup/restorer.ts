@@ -19,7 +19,7 @@ interface Parts {
   readonly onChange: () => void;
 }
 
-type RestoreArguments = Omit<BackupRequest, "id" | "kind">;
+type RestoreArguments = Omit<BackupRequest, "id" | "kind" | "startBy">;
 
 /** Port of the server in a test restore. It differs from the port of a restored server, because both may run at the same time. */
 const REHEARSAL_PORT = 5433;
@@ -90,10 +90,10 @@ export class Restorer {
       lastCommit && `. Last restored transaction: ${lastCommit}`,
       warning && `. Warning: ${warning}`,
     ].join("");
+    if ((inPlace === true || replacesLost === true) && warning !== undefined && from === undefined)
+      throw new Error(`${warning}. The store is unchanged. To use this data anyway, add --from ${target}`);
     if (inPlace === true) {
       if (plan.server === undefined) throw new Error(`${config.nodeName} has no server for ${plan.store}`);
-      if (warning !== undefined && from === undefined)
-        throw new Error(`${warning}. The store is unchanged. To use this data anyway, add --from ${target}`);
       const isFinal = await replaceInPlace(config, plan.server, restored, signal);
       await this.#delete();
       const caveat = isFinal

@@ -19,15 +19,12 @@ const TIMEOUT_MS = 3_600_000;
 export const register: Register = (command, terminal) => {
   addFileArgument(command.argument("<store>", "name of a store in the fleet file"))
     .addOption(
-      new Option("--timeout <duration>", "how long to wait; the backup continues after the timeout")
+      new Option("--timeout <duration>", "how long to wait; a backup that has started continues after the timeout")
         .argParser(parseTimeout)
         .default(TIMEOUT_MS, formatDuration(TIMEOUT_MS)),
     )
     .addOption(contextOption())
-    .addHelpText(
-      "after",
-      "\nTakes the backup from a standby if one is in sync. Exit code: 0 done, 1 failed, 2 no site responds.",
-    )
+    .addHelpText("after", "\nTakes a backup for each target. Exit code: 0 done, 1 failed, 2 no site responds.")
     .action(async (name: string, argument: string | undefined, { timeout, context, ...options }: Options) => {
       const found = await findClusters(namedFile(argument, options), context, (fleet) => backedUpStore(fleet, name));
       const store = backedUpStore(found.fleet, name);
