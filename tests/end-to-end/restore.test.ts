@@ -36,14 +36,6 @@ describe("backups of the ratings application", { timeout: TIMEOUT_MS }, () => {
     await store.query("create table lists as select 'last' as name");
     await store.run("backup");
     await store.loseVolumes();
-    // The restore is refused while the other site's archive can't be read.
-    const restarted = new Date().toISOString();
-    const reporting = async () => {
-      const { stdout } = await lab.run("backups", lab.file, "--format", "json");
-      const { stores } = JSON.parse(stdout) as { stores: { sites: { status?: { at: string } }[] }[] };
-      return stores[0]?.sites.filter(({ status }) => (status?.at ?? "") > restarted).length;
-    };
-    await expect.poll(reporting, { timeout: TIMEOUT_MS, interval: 1_000 }).toBe(2);
     await store.replaceLost();
     await store.untilReplicated();
     expect(await store.query("select name from lists")).toBe("last");

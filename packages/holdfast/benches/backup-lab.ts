@@ -45,8 +45,7 @@ export class BackupLab {
   async untilArchived(time = ""): Promise<void> {
     for (const site of SITES) {
       await until(`the archive of ${site} is complete`, async () => {
-        const text = (await this.#read(site, "ConfigMap", "ratings-db-backups", "data"))["status.json"] ?? "{}";
-        const [archive] = (JSON.parse(text) as Partial<BackupStatus>).targets ?? [];
+        const [archive] = (await this.#backupStatus(site)).targets ?? [];
         return (archive?.windows.at(-1)?.to ?? "") > time;
       });
     }
@@ -66,6 +65,10 @@ export class BackupLab {
 
   /** Follows docs/guide/restore.md, and resolves when the store accepts writes. */
   async replaceLost(): Promise<void> {
+    // The restore is refused while a site's archive can't be read.
+    const began = new Date().toISOString();
+    for (const site of SITES)
+      await until(`the backup pod of ${site} reports`, async () => ((await this.#backupStatus(site)).at ?? "") > began);
     const [to = ""] = (await this.run("restore", "--replace-lost")).split(":");
     await until("the store has a primary", async () => {
       if ((await this.#lab.status()).stores[0]?.phase === "serving") return true;
@@ -83,6 +86,11 @@ export class BackupLab {
   async untilReplicated(): Promise<void> {
     await this.query("create temporary table waits_for_standbys ()");
     await this.#lab.untilWhole(PATIENCE_MS);
+  }
+
+  async #backupStatus(site: string): Promise<Partial<BackupStatus>> {
+    const data = await this.#read(site, "ConfigMap", "ratings-db-backups", "data");
+    return JSON.parse(data["status.json"] ?? "{}") as Partial<BackupStatus>;
   }
 
   async #kubeconfig(site: string): Promise<string> {
