@@ -3,11 +3,15 @@ import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import type { Logger } from "pino";
 
-/** Milliseconds. A busy server may need longer than the first attempts wait, so each timeout doubles the next one. */
-const CONNECT_MS = { first: 1_000, last: 4_000 };
-const LOOK_EVERY_MS = 500;
-const ANSWER_MS = 1_000;
-const PAUSE_MS = { first: 10, last: 100 };
+/** How long to wait for the first byte from a server. */
+const RESPONSE_MS = 5_000;
+/** How long the login may take after that. The server is up, and a retry would only add to its load. */
+const LOGIN_MS = 10_000;
+/** Time between parallel attempts to connect: a tenth of the time since the first one, within these limits. */
+const STAGGER_MS = { min: 100, max: 1_000 };
+const LOOK_EVERY_MS = 250;
+const ANSWER_MS = 750;
+const PAUSE_MS = { first: 10, last: 50 };
 
 const SESSION_OPTIONS = [
   // Persistent cursors are files on the server, so any connection can continue them. MongoDB also keeps an unused cursor for 10 minutes.
@@ -65,6 +69,11 @@ export class Connection extends pg.Client {
     if (this.#running === 0) this.run({ text: "select" }).catch(() => undefined);
   }
 
+  /** Calls the listener when the first byte arrives, which is before the login. */
+  onResponse(listener: () => void): void {
+    this.#socket.once("data", listener);
+  }
+
   closeNow(): void {
     this.#socket.destroy();
   }
@@ -86,7 +95,6 @@ interface Server {
   /** Connects before all others, to avoid many logins at a new primary, and to check whether the server responds. */
   readonly first: Connection;
   readonly all: ReadonlySet<Connection>;
-  respondedAt: number;
 }
 
 /** A connection for several statements; `release(true)` closes it. */
@@ -108,7 +116,8 @@ export class Primary {
   readonly #log: Logger;
   readonly #ended = new AbortController();
   #server: Promise<Server> | undefined;
-  #connectMs = CONNECT_MS.first;
+  /** Start of the first attempt to connect since a server last responded. */
+  #connectingSince: number | undefined;
 
   constructor(settings: PrimarySettings, log: Logger) {
     this.#settings = settings;
@@ -161,7 +170,7 @@ export class Primary {
   async #checkOut(): Promise<CheckedOut> {
     const server = await this.#current();
     const connection = await connectionOf(server).catch((cause: unknown) => {
-      throw new NoConnection("no connection to the database is free", { cause });
+      throw new NoConnection("all database connections are in use", { cause });
     });
     return {
       connection: connection as unknown as Connection,
@@ -178,7 +187,7 @@ export class Primary {
   /** All callers share one attempt to connect. */
   async #current(): Promise<Server> {
     if (this.#server === undefined) {
-      const attempt = this.#connect();
+      const attempt = this.#connect(this.#ended.signal);
       this.#server = attempt;
       attempt.catch(() => {
         if (this.#server === attempt) this.#server = undefined;
@@ -187,18 +196,21 @@ export class Primary {
     return await this.#server;
   }
 
-  async #connect(): Promise<Server> {
+  async #connect(signal: AbortSignal): Promise<Server> {
     const { url, connectionsMax, waitMs } = this.#settings;
-    const start = performance.now();
+    this.#connectingSince ??= performance.now();
     const config = {
       connectionString: url,
       application_name: "mongodb-gateway",
       options: SESSION_OPTIONS,
       keepAlive: true,
     };
-    const first = new Connection({ ...config, connectionTimeoutMillis: this.#connectMs, query_timeout: ANSWER_MS });
+    const { connection: first, loggedIn } = await firstToRespond(config, () => this.#staggerMs(), signal);
+    const giveUp = (): void => first.closeNow();
+    const timeout = setTimeout(giveUp, LOGIN_MS);
+    signal.addEventListener("abort", giveUp);
     try {
-      await first.connect();
+      await loggedIn;
       const { rows } = await first.query<{ identity: string; standby: boolean }>(IDENTIFY);
       const [found] = rows;
       if (found === undefined || found.standby) throw new Error("the server isn't the primary");
@@ -219,17 +231,23 @@ export class Primary {
       });
       // An idle connection broke, so the pool removes it.
       pool.on("error", () => undefined);
-      const server = { identity: found.identity, pool, first, all, respondedAt: performance.now() };
+      const server = { identity: found.identity, pool, first, all };
       first.once("end", () => this.#lost(server));
-      this.#connectMs = CONNECT_MS.first;
+      this.#connectingSince = undefined;
       this.#log.info("connected to the primary");
       return server;
     } catch (cause) {
       first.closeNow();
-      const isTimeout = performance.now() - start >= this.#connectMs;
-      this.#connectMs = isTimeout ? Math.min(2 * this.#connectMs, CONNECT_MS.last) : CONNECT_MS.first;
-      throw new NoConnection("the database can't be reached", { cause });
+      throw unreachable(cause);
+    } finally {
+      clearTimeout(timeout);
+      signal.removeEventListener("abort", giveUp);
     }
+  }
+
+  #staggerMs(): number {
+    const now = performance.now();
+    return Math.min(Math.max((now - (this.#connectingSince ?? now)) / 10, STAGGER_MS.min), STAGGER_MS.max);
   }
 
   #lost(server: Server): void {
@@ -251,22 +269,91 @@ export class Primary {
   async #watch(): Promise<void> {
     const { signal } = this.#ended;
     while (!signal.aborted) {
-      await sleep(LOOK_EVERY_MS, undefined, { signal, ref: false }).catch(() => undefined);
+      await wait(LOOK_EVERY_MS, signal);
       const server = await this.#server?.catch(() => undefined);
-      if (server === undefined || (await responds(server))) continue;
-      const next = await this.#connect().catch(() => undefined);
+      if (server === undefined) continue;
+      const settled = new AbortController();
+      const settle = (): void => settled.abort();
+      server.first.query("select").then(settle, settle);
+      await this.#replaceIfSilent(server, settled.signal);
+      this.#connectingSince = undefined;
+    }
+  }
+
+  /** Looks for another primary until `settled` reports that the server has responded, or that its connection is closed. */
+  async #replaceIfSilent(server: Server, settled: AbortSignal): Promise<void> {
+    let aliveAt = performance.now();
+    for (let pause = ANSWER_MS; await wait(pause, settled);) {
+      const next = await this.#connect(settled).catch(() => undefined);
       if (next === undefined) {
-        if (performance.now() - server.respondedAt >= this.#settings.waitMs) this.#lost(server);
-        continue;
-      }
-      server.respondedAt = performance.now();
-      if (next.identity === server.identity) leave(next);
-      else {
+        if (!settled.aborted && performance.now() - aliveAt >= this.#settings.waitMs) {
+          this.#lost(server);
+          return;
+        }
+        pause = this.#staggerMs();
+      } else if (settled.aborted || next.identity === server.identity) {
+        leave(next);
+        aliveAt = performance.now();
+        // The server is only busy, and each login adds to its load.
+        pause = STAGGER_MS.max;
+      } else {
         this.#server = Promise.resolve(next);
         leave(server);
+        return;
       }
     }
   }
+}
+
+interface Attempt {
+  readonly connection: Connection;
+  readonly loggedIn: Promise<unknown>;
+}
+
+/**
+ * Starts attempts in parallel until a server responds to one, as in Happy Eyeballs (RFC 8305). An attempt that went to a silent server hangs even after
+ * the Service has moved to the new primary. The others are closed at the first byte, so that only one logs in. Rejects as soon as one is refused.
+ */
+async function firstToRespond(config: pg.ClientConfig, staggerMs: () => number, signal: AbortSignal): Promise<Attempt> {
+  const others = new Set<Connection>();
+  const timers: NodeJS.Timeout[] = [];
+  let cancel = (): void => undefined;
+  try {
+    signal.throwIfAborted();
+    return await new Promise<Attempt>((resolve, reject) => {
+      const start = (): void => {
+        const connection = new Connection(config);
+        const attempt = { connection, loggedIn: connection.connect() };
+        const win = (): void => {
+          others.delete(connection);
+          resolve(attempt);
+        };
+        others.add(connection);
+        connection.onResponse(win);
+        attempt.loggedIn.then(win, reject);
+        timers.push(setTimeout(start, staggerMs()));
+      };
+      start();
+      timers.push(setTimeout(() => reject(new Error(`no response within ${RESPONSE_MS} ms`)), RESPONSE_MS));
+      cancel = () => reject(new Error("the attempt was canceled"));
+      signal.addEventListener("abort", cancel);
+    });
+  } catch (cause) {
+    throw unreachable(cause);
+  } finally {
+    signal.removeEventListener("abort", cancel);
+    for (const timer of timers) clearTimeout(timer);
+    for (const connection of others) connection.closeNow();
+  }
+}
+
+function unreachable(cause: unknown): NoConnection {
+  return new NoConnection("the database can't be reached", { cause });
+}
+
+/** Returns false if the signal ended the wait. */
+function wait(ms: number, signal: AbortSignal): Promise<boolean> {
+  return sleep(ms, true, { signal, ref: false }).catch(() => false);
 }
 
 /** Rejects if the primary is lost, because a closing pool doesn't reject pending connection requests. */
@@ -282,16 +369,6 @@ function connectionOf({ pool, first }: Server): Promise<pg.PoolClient> {
 }
 
 const IDENTIFY = `select pg_is_in_recovery() as standby, concat_ws(' ', inet_server_addr(), inet_server_port(), pg_postmaster_start_time()) as identity`;
-
-async function responds(server: Server): Promise<boolean> {
-  try {
-    await server.first.query("select");
-    server.respondedAt = performance.now();
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 function leave({ pool, all }: Server): void {
   for (const connection of all) connection.closeNow();
