@@ -85,8 +85,19 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     const cursor = numbers.find().sort({ n: 1 }).batchSize(10);
     await cursor.next();
     const { id } = cursor;
+    const files = () => servers.seattle.query("select pg_ls_dir('pg_documentdb_cursor_files')", "postgres");
+    expect(await files()).toHaveLength(1);
     await cursor.close();
+    await expect.poll(files).toHaveLength(0);
     await expect(open().db().command({ getMore: id, collection: "numbers" })).rejects.toMatchObject({ code: 43 });
+  });
+
+  it("lets the server's cleanup job keep the files of cursors for 10 minutes", async () => {
+    const rows = await servers.seattle.query(
+      "select current_setting('documentdb.defaultCursorExpiryTimeLimitSeconds') as seconds",
+      "postgres",
+    );
+    expect(rows).toEqual([{ seconds: "600" }]);
   });
 
   it("commits a transaction whole, rolls it back whole, and reports a conflict that can be tried again", async () => {

@@ -27,7 +27,7 @@ const CURSORS_MAX = 10_000;
 export class Backend {
   /** Identifies the gateway for drivers behind a load balancer. */
   readonly serviceId = new ObjectId();
-  readonly cursors = new Cursors(CURSORS_MAX);
+  readonly cursors = new Cursors(CURSORS_MAX, (ids) => this.#deleteCursorFiles(ids));
   readonly transactions: Transactions;
   readonly primary: Primary;
   readonly #ownSessions = new OwnSessions();
@@ -48,9 +48,15 @@ export class Backend {
     const [row] = await this.query<Page>(query);
     if (row === undefined) return OK;
     const id = cursor ?? BigInt(row.cursorid ?? 0);
-    if (row.continuation === null) this.cursors.delete(id);
+    if (row.continuation === null) this.cursors.finish(id);
     else this.cursors.keep(id, { database, continuation: row.continuation }, performance.now());
     return row.page;
+  }
+
+  /** Doesn't wait, because the client's own transaction may hold the last connection. After a failure, the server deletes the files when they expire. */
+  #deleteCursorFiles(ids: readonly bigint[]): void {
+    const text = "select documentdb_api_internal.delete_cursors($1)";
+    this.query({ text, values: [ids], transaction: undefined, repeatable: true }).catch(() => undefined);
   }
 
   async write(request: Request, kind: WriteKind, transaction: WriteId | undefined): Promise<Uint8Array> {

@@ -12,9 +12,12 @@ const UNUSED_MS = 600_000;
 /** Open cursors, least recently used first. */
 export class Cursors {
   readonly #max: number;
+  readonly #deleteFiles: (ids: readonly bigint[]) => void;
   readonly #open = new Map<bigint, Cursor & { readonly usedAt: number }>();
 
-  constructor(max: number) {
+  /** `deleteFiles` is called for cursors that end before their last page, because the server still stores the rest of their results. */
+  constructor(max: number, deleteFiles: (ids: readonly bigint[]) => void) {
+    this.#deleteFiles = deleteFiles;
     this.#max = max;
   }
 
@@ -25,10 +28,12 @@ export class Cursors {
   keep(id: bigint, cursor: Cursor, now: number): void {
     this.#open.delete(id);
     this.#open.set(id, { ...cursor, usedAt: now });
+    const evicted: bigint[] = [];
     for (const [oldest, { usedAt }] of this.#open) {
-      if (this.#open.size <= this.#max && now - usedAt < UNUSED_MS) break;
-      this.#open.delete(oldest);
+      if (this.#open.size - evicted.length <= this.#max && now - usedAt < UNUSED_MS) break;
+      evicted.push(oldest);
     }
+    this.kill(evicted);
   }
 
   find(id: bigint): Cursor {
@@ -37,7 +42,15 @@ export class Cursors {
     return cursor;
   }
 
-  delete(id: bigint): boolean {
-    return this.#open.delete(id);
+  /** Returns the cursors that were open. */
+  kill(ids: readonly bigint[]): readonly bigint[] {
+    const killed = ids.filter((id) => this.#open.delete(id));
+    if (killed.length > 0) this.#deleteFiles(killed);
+    return killed;
+  }
+
+  /** Removes a cursor after its last page. The server has already deleted its file. */
+  finish(id: bigint): void {
+    this.#open.delete(id);
   }
 }

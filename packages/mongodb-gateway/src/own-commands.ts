@@ -58,7 +58,7 @@ export const ownCommands: Readonly<
   },
   killcursors: ({ request, backend }) => {
     const ids = request.command["cursors"] as readonly bigint[];
-    const killed = ids.filter((id) => backend.cursors.delete(id));
+    const killed = backend.cursors.kill(ids);
     const missing = ids.filter((id) => !killed.includes(id));
     return { cursorsKilled: killed, cursorsNotFound: missing, cursorsAlive: [], cursorsUnknown: [], ...OK };
   },

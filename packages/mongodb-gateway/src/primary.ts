@@ -14,9 +14,8 @@ const ANSWER_MS = 750;
 const PAUSE_MS = { first: 10, last: 50 };
 
 const SESSION_OPTIONS = [
-  // Persistent cursors are files on the server, so any connection can continue them. MongoDB also keeps an unused cursor for 10 minutes.
+  // Persistent cursors are files on the server, so any connection can continue them.
   "-c documentdb.useFileBasedPersistedCursors=on",
-  "-c documentdb.defaultCursorExpiryTimeLimitSeconds=600",
   // Only a warning shows that no standby has confirmed a commit.
   "-c client_min_messages=warning",
 ].join(" ");

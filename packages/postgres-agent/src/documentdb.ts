@@ -26,6 +26,8 @@ export function documentdbSettings(database: string, port: number): Readonly<Rec
     "cron.use_background_workers": "on",
     "cron.log_run": "off",
     max_worker_processes: 24,
+    // As in MongoDB. The job that deletes old cursor files reads this, so it can't be a setting of the gateway's sessions.
+    "documentdb.defaultCursorExpiryTimeLimitSeconds": 600,
   };
 }
 
