@@ -1,3 +1,4 @@
+import net from "node:net";
 import tls from "node:tls";
 import { Long, MongoClient, type ClientSession } from "mongodb";
 import { pino } from "pino";
@@ -343,6 +344,20 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
       } else from.thaw("all");
     },
   );
+
+  it("makes room for new clients by closing connections that haven't logged in", async () => {
+    await servers.killGateway();
+    await servers.startGateway({ CLIENTS_MAX: "3" });
+    const client = open();
+    await client.db().command({ ping: 1 });
+    const closed = vi.fn();
+    client.on("connectionClosed", closed);
+    const { hostname, port } = new URL(servers.url("shop"));
+    const silent = Array.from({ length: 5 }, () => net.connect(Number(port), hostname).on("error", () => undefined));
+    await expect.poll(() => silent.filter(({ destroyed }) => destroyed).length).toBeGreaterThanOrEqual(3);
+    for (const each of [open(), client]) await each.db().command({ ping: 1 });
+    expect(closed).not.toHaveBeenCalled();
+  });
 
   it("fails a command if the primary hangs and no other one takes over", async () => {
     await servers.killGateway();

@@ -18,6 +18,10 @@ interface Options {
 
 /** How long running commands may take when the gateway stops. */
 const GRACE_MS = 5_000;
+/** How long a client may take for the TLS handshake and its first command. */
+const FIRST_COMMAND_MS = 10_000;
+/** How long it may take for each further command until it logs in. Drivers' monitoring connections never log in, and send `hello` every 10 s by default. */
+const NEXT_COMMAND_MS = 120_000;
 
 /** Accepts connections of MongoDB clients. */
 export class Gateway {
@@ -26,6 +30,8 @@ export class Gateway {
   readonly #server: Server;
   /** Whether a command is running, by connection. */
   readonly #sockets = new Map<Socket, boolean>();
+  /** Deadlines of the connections that haven't logged in, longest silence first. */
+  readonly #anonymous = new Map<Socket, NodeJS.Timeout>();
   #certificate: SecureContext | undefined;
   #closing = false;
 
@@ -33,7 +39,6 @@ export class Gateway {
     this.#backend = backend;
     this.#options = options;
     this.#server = createServer({ noDelay: true, keepAlive: true }, (socket) => void this.#accept(socket));
-    this.#server.maxConnections = options.connectionsMax;
   }
 
   /** Applies to new connections. */
@@ -65,9 +70,16 @@ export class Gateway {
   }
 
   async #accept(socket: Socket): Promise<void> {
-    this.#sockets.set(socket, false);
     // Errors end the loop below. This listener catches those that occur outside it.
     socket.on("error", () => undefined);
+    if (this.#sockets.size >= this.#options.connectionsMax) {
+      // Otherwise clients without a password could lock out all others. If all have logged in, the new one is refused.
+      const [evicted = socket] = this.#anonymous.keys();
+      this.#drop(evicted);
+      if (evicted === socket) return;
+    }
+    this.#sockets.set(socket, false);
+    this.#setDeadline(socket, FIRST_COMMAND_MS);
     const session = new Session(this.#backend);
     let stream = socket;
     try {
@@ -85,9 +97,25 @@ export class Gateway {
     } finally {
       session.close();
       stream.destroy();
-      socket.destroy();
-      this.#sockets.delete(socket);
+      this.#drop(socket);
     }
+  }
+
+  #drop(socket: Socket): void {
+    this.#setDeadline(socket, undefined);
+    this.#sockets.delete(socket);
+    // Only an error ends the wait for the first byte.
+    socket.destroy(new Error("closed by the gateway"));
+  }
+
+  #setDeadline(socket: Socket, ms: number | undefined): void {
+    clearTimeout(this.#anonymous.get(socket));
+    this.#anonymous.delete(socket);
+    if (ms !== undefined)
+      this.#anonymous.set(
+        socket,
+        setTimeout(() => this.#drop(socket), ms),
+      );
   }
 
   async #serve(session: Session, stream: Socket, socket: Socket): Promise<void> {
@@ -96,7 +124,12 @@ export class Gateway {
       for (const message of splitter.push(chunk as Buffer, session.messageBytesMax)) {
         this.#sockets.set(socket, true);
         const request = parseRequest(message);
+        // The first command may be a login that waits for a primary.
+        if (!session.isLoggedIn) this.#setDeadline(socket, NEXT_COMMAND_MS);
         const answer = await this.#answer(session, request);
+        // An evicted connection must not be counted again.
+        if (!this.#sockets.has(socket)) return;
+        this.#setDeadline(socket, session.isLoggedIn ? undefined : NEXT_COMMAND_MS);
         if (request.wantsReply) await send(stream, encodeReply(request, answer));
         this.#sockets.set(socket, false);
         if (this.#closing) return;

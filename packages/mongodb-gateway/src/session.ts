@@ -23,9 +23,13 @@ export class Session {
     this.#login = new Login(backend.primary);
   }
 
+  get isLoggedIn(): boolean {
+    return this.#login.user !== undefined;
+  }
+
   /** Limits memory for clients that haven't logged in. */
   get messageBytesMax(): number {
-    return this.#login.user === undefined ? BEFORE_LOGIN_BYTES_MAX : MESSAGE_BYTES_MAX;
+    return this.isLoggedIn ? MESSAGE_BYTES_MAX : BEFORE_LOGIN_BYTES_MAX;
   }
 
   async run(request: Request): Promise<Uint8Array> {
@@ -33,7 +37,7 @@ export class Session {
     const plan = planOf(name);
     if (plan === undefined) throw new CommandError("CommandNotFound", `no such command: '${nameAsSent}'`);
     // Any command can begin a transaction, which occupies a connection to the database.
-    if (this.#login.user === undefined && (!BEFORE_LOGIN.has(name) || "autocommit" in command))
+    if (!this.isLoggedIn && (!BEFORE_LOGIN.has(name) || "autocommit" in command))
       throw new CommandError("Unauthorized", `command ${nameAsSent} requires authentication`);
     try {
       return await this.#perform(request, plan);
