@@ -1,6 +1,6 @@
 import net from "node:net";
 import tls from "node:tls";
-import { Long, MongoClient, type ClientSession } from "mongodb";
+import { Long, MongoClient, type ClientSession, type Document } from "mongodb";
 import { pino } from "pino";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { randomId } from "../../apps/ratings-api/src/ids.ts";
@@ -283,6 +283,28 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     }
     await written;
     expect(await canceled.countDocuments()).toBe(2);
+  });
+
+  it("waits for the standby before it answers a repeated schema change that has nothing left to do", async () => {
+    const { seattle, portland } = servers;
+    const database = open().db();
+    const commands = [
+      { create: "repeated" },
+      { createIndexes: "repeated", indexes: [{ key: { n: 1 }, name: "n" }] },
+      { drop: "dropped" },
+      { dropIndexes: "repeated", index: "dropped" },
+    ];
+    const send = (command: Document) => database.command(command).catch((error: unknown) => error);
+    for (const command of commands) await send(command);
+    const waiting =
+      "select from pg_stat_activity where application_name = 'mongodb-gateway' and wait_event = 'SyncRep'";
+    portland.freeze();
+    const answers = Promise.all(commands.map(send));
+    await expect
+      .poll(() => seattle.query(waiting))
+      .toHaveLength(commands.length)
+      .finally(() => portland.thaw("all"));
+    expect(await answers).toMatchObject([{ ok: 1 }, { ok: 1 }, { ok: 1 }, { codeName: "IndexNotFound" }]);
   });
 
   it.each(["killed", "frozen"] as const)(

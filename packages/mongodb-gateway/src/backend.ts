@@ -12,6 +12,8 @@ export interface Query extends pg.QueryConfig {
   readonly transaction: WriteId | undefined;
   /** Whether it can be sent again after a failover if the first response was lost. */
   readonly repeatable: boolean;
+  /** Whether its result is returned only after the standby has all earlier changes. By default, that applies to queries that aren't repeatable. */
+  readonly waitsForStandby?: boolean;
 }
 
 interface Page {
@@ -37,9 +39,16 @@ export class Backend {
     this.transactions = new Transactions(primary);
   }
 
-  async query<Row extends pg.QueryResultRow>({ transaction, repeatable, ...query }: Query): Promise<readonly Row[]> {
-    const work = (connection: Connection) => connection.run<Row>(query);
-    if (transaction !== undefined) return await this.transactions.run(transaction, work);
+  async query<Row extends pg.QueryResultRow>({
+    transaction,
+    repeatable,
+    waitsForStandby = !repeatable,
+    ...query
+  }: Query): Promise<readonly Row[]> {
+    if (transaction !== undefined)
+      return await this.transactions.run(transaction, (connection) => connection.run<Row>(query));
+    const work = (connection: Connection) =>
+      waitsForStandby ? connection.runAndConfirm<Row>(query) : connection.run<Row>(query);
     return await this.primary.run(work, { repeatable });
   }
 

@@ -126,6 +126,7 @@ async function createIndexes({ request, backend }: Asked): Promise<Document> {
     transaction: undefined,
     // Creating an existing index is a no-op, so a retry is safe.
     repeatable: true,
+    waitsForStandby: true,
   };
   const [row] = await backend.query<{ answer: Buffer; requests: Buffer | null }>(begun);
   if (row === undefined) return OK;
@@ -137,6 +138,7 @@ async function createIndexes({ request, backend }: Asked): Promise<Document> {
     values: [row.requests],
     transaction: undefined,
     repeatable: true,
+    waitsForStandby: true,
   };
   for (;;) {
     const [status] = await backend.query<{ answer: Buffer; complete: boolean }>(look);

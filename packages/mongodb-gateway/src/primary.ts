@@ -63,6 +63,21 @@ export class Connection extends pg.Client {
     return rows;
   }
 
+  /**
+   * Like `run`, but then waits until the standby has everything that the statement saw. A repeated schema change may write nothing, so its own commit
+   * doesn't wait, although the first attempt may be on this server only. That includes errors such as "index not found". Not for use in a transaction.
+   */
+  async runAndConfirm<Row extends pg.QueryResultRow>(query: pg.QueryConfig): Promise<readonly Row[]> {
+    const result = this.run<Row>(query);
+    await result.catch((error: unknown) => {
+      if (!isAnswer(error)) throw error;
+    });
+    await this.run({ text: "select pg_logical_emit_message(true, 'retry', '')" }).catch((cause: unknown) => {
+      throw new Unconfirmed("the result was not confirmed by a standby", { cause });
+    });
+    return await result;
+  }
+
   /** Keeps the session from timing out. If the connection is broken, the next statement reports it. */
   sendHeartbeat(): void {
     if (this.#running === 0) this.run({ text: "select" }).catch(() => undefined);
