@@ -223,6 +223,26 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
       await holder.abortTransaction();
     });
 
+    it("has an unknown result if the database fails to look up a repeated commit", async () => {
+      const client = open();
+      const session = client.startSession();
+      session.startTransaction();
+      await client.db().collection("stock").insertOne({}, { session });
+      await session.commitTransaction();
+      const blocker = await servers.seattle.connect();
+      await blocker.query("begin; lock holdfast.mongodb_writes");
+      const txnNumber = Long.fromNumber(session.serverSession.txnNumber);
+      const repeated = client
+        .db("admin")
+        .command({ commitTransaction: 1, txnNumber, autocommit: false }, { session })
+        .catch((error: unknown) => error);
+      const waiting = `${CONNECTIONS} and wait_event_type = 'Lock'`;
+      await until(waiting, 1);
+      await servers.seattle.query(waiting.replace("select", "select pg_cancel_backend(pid)"));
+      const error = await repeated.finally(() => blocker.end());
+      expect(error).toMatchObject({ errorLabels: ["UnknownTransactionCommitResult"] });
+    });
+
     it("is committed if its commit is acknowledged, even if an abort arrives meanwhile", async () => {
       const client = open();
       const session = await begin(client);

@@ -1,7 +1,7 @@
 import { serialize } from "bson";
 import pg from "pg";
 import { CommandError, translateError } from "./errors.ts";
-import type { CheckedOut, Connection, Primary } from "./primary.ts";
+import { isAnswer, type CheckedOut, type Connection, type Primary } from "./primary.ts";
 import { settleTransaction, writeOnce, type WriteId } from "./writes.ts";
 
 /** MongoDB's transactionLifetimeLimitSeconds. */
@@ -71,8 +71,14 @@ export class Transactions {
   async commit(id: WriteId): Promise<void> {
     const transaction = this.#find(id);
     if (transaction !== undefined && (await this.#tryCommit(id, transaction))) return;
-    if (await settleTransaction(this.#primary, id)) return;
-    throw gone("the transaction was not committed");
+    const isCommitted = await settleTransaction(this.#primary, id).catch((cause: unknown) => {
+      if (!isAnswer(cause)) throw cause;
+      // Without the label, the application would assume a rollback, and might run a committed transaction again.
+      throw new CommandError(translateError(cause, false).codeName, cause.message, ["UnknownTransactionCommitResult"], {
+        cause,
+      });
+    });
+    if (!isCommitted) throw gone("the transaction was not committed");
   }
 
   /** False if it isn't committed, or if that is unknown. */
