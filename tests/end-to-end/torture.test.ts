@@ -22,7 +22,8 @@ it.each(RUNS)(
   { timeout: 600_000 },
   async (seed, fault) => {
     const report = await torture(lab, seed, LASTS_MS, { first: [faultNamed(fault)] });
-    expect(report).toMatchObject({ lost: 0, doubled: 0, staleReads: 0 });
+    expect(report).toMatchObject({ lost: 0, doubled: 0, staleReads: 0, byOldPrimary: 0, readOnlyBehind: 0 });
+    expect(report.primaries).toBeGreaterThan(0);
     expect(report.writes).toBeGreaterThan(100);
     expect(report.reads).toBeGreaterThan(100);
   },

@@ -6,14 +6,15 @@ import type { Fault, FaultSetting } from "./faults.ts";
 import { exampleWith, LabSession } from "./lab-session.ts";
 import { Application } from "./torture/application.ts";
 import type { ApplicationReport } from "./torture/application.ts";
+import { describeReports, hasFailed } from "./torture/summary.ts";
 
 const NAME_COLUMNS = 64;
 const WHOLE_WITHIN_MS = 180_000;
 
 /**
  * `npm run bench -- torture [--seed N] [--minutes M] [--engine documentdb]`: injects random faults, one or two at a
- * time, while clients at every site write and read. Exits with 1 if it finds lost acknowledged writes, duplicate
- * transfers, stale reads, or a client that doesn't recover. The seed determines the faults, but not their exact timing.
+ * time, while clients at every site write and read. Exits with 1 if it finds lost acknowledged writes, duplicates,
+ * stale reads, two writers, a `-ro` that doesn't catch up, or a client that doesn't recover. The seed determines the faults, but not their exact timing.
  */
 export async function run(arguments_: readonly string[]): Promise<void> {
   const options = {
@@ -29,10 +30,8 @@ export async function run(arguments_: readonly string[]): Promise<void> {
   try {
     await lab.up();
     const report = await torture(lab, values.seed, Number(values.minutes) * 60_000, { print: console.log });
-    const { writes, reads, lost, doubled, staleReads, longestLagMs } = report;
-    console.log(`${writes} writes, ${reads} reads; lost ${lost}, doubled ${doubled}, stale reads ${staleReads}`);
-    if (values.engine === "postgresql") console.log(`-ro was at most ${Math.round(longestLagMs)} ms behind`);
-    if (lost + doubled + staleReads > 0) process.exitCode = 1;
+    console.log(describeReports([report]));
+    if (hasFailed(report)) process.exitCode = 1;
   } finally {
     await lab.dispose();
   }

@@ -2,22 +2,25 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { LabStatus } from "../../src/lab/index.ts";
 import type { SeededRandom } from "../../src/simulator/time/seeded-random.ts";
 import { storeUrls } from "../store-urls.ts";
-import { judge } from "./judge.ts";
-import type { AcknowledgedWrite, Verdict } from "./judge.ts";
+import { judge, judgeWriters } from "./judge.ts";
+import type { AcknowledgedWrite, Verdict, Writer, WritersVerdict } from "./judge.ts";
 import { openMongodbClient } from "./mongodb-client.ts";
 import { openPostgresqlClient } from "./postgresql-client.ts";
 import { ACCOUNTS } from "./store-client.ts";
 import type { StoreClient } from "./store-client.ts";
 
 const RECOVERY_TIMEOUT_MS = 120_000;
+const CATCH_UP_TIMEOUT_MS = 60_000;
 
-export interface ApplicationReport extends Verdict {
+export interface ApplicationReport extends Verdict, WritersVerdict {
   readonly writes: number;
   readonly reads: number;
   /** Number of reads from the primary that missed a previously acknowledged write. */
   readonly staleReads: number;
   /** Maximum replication lag of `<store>-ro`. */
   readonly longestLagMs: number;
+  /** Number of sites whose `<store>-ro` didn't get the last acknowledged write after the clients had stopped. */
+  readonly readOnlyBehind: number;
 }
 
 /** The start of a loop's last successful attempt, and its last error. */
@@ -82,7 +85,10 @@ export class Application {
   async report(): Promise<ApplicationReport> {
     await this.#stop();
     const { stored, ...bank } = await this.#clients[0].readAll();
+    const caughtUp = await Promise.all(this.#clients.map((client) => this.#catchesUp(client)));
     return {
+      ...judgeWriters([...this.#writes, ...this.#transfers]),
+      readOnlyBehind: caughtUp.filter((each) => !each).length,
       ...judge(this.#writes, stored, { ...bank, acknowledged: this.#transfers.map(({ id }) => id) }),
       ...this.#seen,
       writes: this.#writes.length + this.#transfers.length,
@@ -115,7 +121,7 @@ export class Application {
     }
   }
 
-  #transfer(client: StoreClient, id: number): Promise<void> {
+  #transfer(client: StoreClient, id: number): Promise<Writer | undefined> {
     const below = (limit: number) => Math.floor(this.#random.next() * limit);
     const source = below(ACCOUNTS);
     const target = (source + 1 + below(ACCOUNTS - 1)) % ACCOUNTS;
@@ -132,16 +138,31 @@ export class Application {
   async #measureLag({ newestReadOnly }: StoreClient): Promise<void> {
     const last = this.#writes.at(-1);
     if (last === undefined || newestReadOnly === undefined) return;
-    const lagMs = last.startedAt - (await newestReadOnly());
-    this.#seen.longestLagMs = Math.max(this.#seen.longestLagMs, lagMs);
+    const newest = await newestReadOnly();
+    if (newest !== undefined) this.#seen.longestLagMs = Math.max(this.#seen.longestLagMs, last.startedAt - newest);
+  }
+
+  async #catchesUp({ newestReadOnly }: StoreClient): Promise<boolean> {
+    if (newestReadOnly === undefined) return true;
+    const last = this.#writes.reduce((max, { startedAt }) => Math.max(max, startedAt), 0);
+    const deadline = performance.now() + CATCH_UP_TIMEOUT_MS;
+    while (performance.now() < deadline) {
+      const newest = await newestReadOnly().catch(() => undefined);
+      if (newest !== undefined && newest >= last) return true;
+      await sleep(100);
+    }
+    return false;
   }
 }
 
-async function record(done: AcknowledgedWrite[], write: (id: number, sentAt: number) => Promise<void>): Promise<void> {
+async function record(
+  done: AcknowledgedWrite[],
+  write: (id: number, sentAt: number) => Promise<Writer | undefined>,
+): Promise<void> {
   const id = nextId++;
   const startedAt = performance.now();
-  await write(id, startedAt);
-  done.push({ id, startedAt, endedAt: performance.now() });
+  const writer = await write(id, startedAt);
+  done.push({ id, startedAt, endedAt: performance.now(), writer });
 }
 
 function longestGap(done: readonly AcknowledgedWrite[], fromMs: number): number {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { judge } from "./judge.ts";
+import { judge, judgeWriters } from "./judge.ts";
 
 const write = (id: number, startedAt: number, endedAt = startedAt + 5) => ({ id, startedAt, endedAt });
 const fine = { acknowledged: [7], transfers: [{ id: 7, source: 0, target: 1, amount: 3 }], balances: [-3, 3, 0] };
@@ -22,5 +22,34 @@ describe("the judge of the torture test", () => {
 
   it("finds a transfer that took effect twice", () => {
     expect(judge([], [], { ...fine, balances: [-6, 6, 0] })).toMatchObject({ doubled: 2 });
+  });
+});
+
+describe("the check for two writers", () => {
+  const by = (site: string, timeline: number, startedAt: number, endedAt?: number) => ({
+    ...write(startedAt, startedAt, endedAt),
+    writer: { site, timeline },
+  });
+
+  it("accepts a failover and a failback", () => {
+    const history = [by("seattle", 1, 0), by("portland", 2, 10), by("seattle", 3, 20)];
+    expect(judgeWriters(history)).toEqual({ primaries: 3, byOldPrimary: 0 });
+  });
+
+  it("accepts a late acknowledgement of a write that started before the new primary's first one ended", () => {
+    expect(judgeWriters([by("portland", 2, 10, 15), by("seattle", 1, 14, 99)])).toMatchObject({ byOldPrimary: 0 });
+  });
+
+  it("finds a write at the old primary that started after it", () => {
+    const history = [by("portland", 2, 10, 15), by("seattle", 1, 16), by("portland", 2, 30)];
+    expect(judgeWriters(history)).toMatchObject({ byOldPrimary: 1 });
+  });
+
+  it("finds two sites that write on the same timeline", () => {
+    expect(judgeWriters([by("seattle", 2, 0), by("portland", 2, 10)])).toMatchObject({ byOldPrimary: 1 });
+  });
+
+  it("reports no primaries if the driver doesn't name them", () => {
+    expect(judgeWriters([write(1, 0)])).toEqual({ primaries: 0, byOldPrimary: 0 });
   });
 });

@@ -1,9 +1,17 @@
+/** A primary. Each promotion starts a higher timeline. */
+export interface Writer {
+  readonly site: string;
+  readonly timeline: number;
+}
+
 /** An acknowledged write. Times in ms on the client's monotonic clock. */
 export interface AcknowledgedWrite {
   readonly id: number;
   /** When the first attempt was sent. */
   readonly startedAt: number;
   readonly endedAt: number;
+  /** The primary that acknowledged it, if the driver can report that. */
+  readonly writer?: Writer | undefined;
 }
 
 /** A write found in the database after the run. */
@@ -19,7 +27,7 @@ export interface Transfer {
 }
 
 export interface Verdict {
-  /** Number of acknowledged writes that are missing at the end. This also detects two primaries, because only one of their histories survives. */
+  /** Number of acknowledged writes that are missing at the end. */
   readonly lost: number;
   /** Number of duplicate writes and transfers, plus accounts whose balance doesn't match their transfers. */
   readonly doubled: number;
@@ -42,6 +50,29 @@ export function judge(
     lost: missing + bank.acknowledged.filter((id) => !transfers.has(id)).length,
     doubled: duplicates + countWrongBalances(bank.transfers, bank.balances),
   };
+}
+
+export interface WritersVerdict {
+  /** Number of primaries that acknowledged writes, one for each promotion. If 0, the driver doesn't report them, and nothing was checked. */
+  readonly primaries: number;
+  /** Number of writes that a primary acknowledged although they started after a newer primary had acknowledged one. */
+  readonly byOldPrimary: number;
+}
+
+/** Checks that there were never two writers. A write that started earlier may be acknowledged late, because its response can be delayed. */
+export function judgeWriters(acknowledged: readonly AcknowledgedWrite[]): WritersVerdict {
+  const firstEnds = new Map<string, Writer & { readonly endedAt: number }>();
+  for (const { writer, endedAt } of acknowledged.toSorted((a, b) => b.endedAt - a.endedAt))
+    if (writer !== undefined) firstEnds.set(`${writer.site} ${writer.timeline}`, { ...writer, endedAt });
+  const primaries = [...firstEnds.values()];
+  // Two servers that were promoted from the same timeline get the same number.
+  const replaces = (other: Writer, { site, timeline }: Writer): boolean =>
+    other.timeline > timeline || (other.timeline === timeline && other.site !== site);
+  const late = acknowledged.filter(
+    ({ writer, startedAt }) =>
+      writer !== undefined && primaries.some((other) => other.endedAt < startedAt && replaces(other, writer)),
+  );
+  return { primaries: primaries.length, byOldPrimary: late.length };
 }
 
 /** All accounts start with a balance of 0. */

@@ -21,16 +21,19 @@ export function openMongodbClient(url: string): StoreClient {
       if (id % 3 === 0) await writes.insertOne({ id, count: 1 });
       // Drivers give `updateOne` an ID for retries, but not `updateMany`.
       else await writes[id % 3 === 1 ? "updateOne" : "updateMany"]({ id }, { $inc: { count: 1 } }, { upsert: true });
+      return undefined;
     },
-    transfer: ({ id, source, target, amount }) =>
-      client.withSession((session) =>
+    transfer: async ({ id, source, target, amount }) => {
+      await client.withSession((session) =>
         session.withTransaction(async () => {
           await transfers.insertOne({ id, source, target, amount }, { session });
           // A fixed order avoids deadlocks, whose detection would count as an outage.
           for (const _id of [source, target].sort((a, b) => a - b))
             await accounts.updateOne({ _id }, { $inc: { balance: _id === source ? -amount : amount } }, { session });
         }),
-      ),
+      );
+      return undefined;
+    },
     has: async (id) => (await writes.findOne({ id })) !== null,
     readAll: async () => ({
       stored: (await writes.find().toArray()).flatMap(({ id, count }) => Array.from({ length: count }, () => ({ id }))),

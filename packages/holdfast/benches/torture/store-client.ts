@@ -1,4 +1,4 @@
-import type { StoredWrite, Transfer } from "./judge.ts";
+import type { StoredWrite, Transfer, Writer } from "./judge.ts";
 
 export const ACCOUNTS = 10;
 
@@ -9,16 +9,16 @@ export interface Contents {
   readonly balances: readonly number[];
 }
 
-/** An application's access to the store from one site. A write resolves when it is acknowledged. */
+/** An application's access to the store from one site. A write resolves when it is acknowledged, with its primary if the driver can report that. */
 export interface StoreClient {
   /** Creates accounts with a balance of 0, and no other data. */
   prepare(): Promise<void>;
-  write(id: number, sentAt: number): Promise<void>;
-  transfer(transfer: Transfer): Promise<void>;
+  write(id: number, sentAt: number): Promise<Writer | undefined>;
+  transfer(transfer: Transfer): Promise<Writer | undefined>;
   /** Reads from the primary. */
   has(id: number): Promise<boolean>;
-  /** The newest `sentAt` at `<store>-ro`, if the engine has that Service. */
-  readonly newestReadOnly?: () => Promise<number>;
+  /** The newest `sentAt` at `<store>-ro`, if the engine has that Service. Undefined while it has no writes. */
+  readonly newestReadOnly?: () => Promise<number | undefined>;
   readAll(): Promise<Contents>;
   close(): Promise<void>;
 }
