@@ -6,33 +6,52 @@ import type { Fault, FaultSetting } from "./faults.ts";
 import { exampleWith, LabSession } from "./lab-session.ts";
 import { Application } from "./torture/application.ts";
 import type { ApplicationReport } from "./torture/application.ts";
-import { describeReports, hasFailed } from "./torture/summary.ts";
+import { parseSeeds } from "./torture/seeds.ts";
+import { describeFaults, describeReports, describeRound, hasFailed } from "./torture/summary.ts";
+import type { Round } from "./torture/summary.ts";
 
-const NAME_COLUMNS = 64;
 const WHOLE_WITHIN_MS = 180_000;
 
 /**
- * `npm run bench -- torture [--seed N] [--minutes M] [--engine documentdb]`: injects random faults, one or two at a
- * time, while clients at every site write and read. Exits with 1 if it finds lost acknowledged writes, duplicates,
- * stale reads, two writers, a `-ro` that doesn't catch up, or a client that doesn't recover. The seed determines the faults, but not their exact timing.
+ * `npm run bench -- torture [--seed N | --seed FIRST-LAST] [--minutes M] [--engine documentdb] [--port N]`: injects random faults, one or two at a
+ * time, while clients at every site write and read. Exits with 1 if it finds lost acknowledged writes, duplicates, stale reads, two writers, a `-ro` that
+ * doesn't catch up, or a client that doesn't recover. The seed determines the faults, but not their exact timing. The seeds of a range run one after
+ * another in one lab, each for M minutes. Runs with different ports can run side by side.
  */
 export async function run(arguments_: readonly string[]): Promise<void> {
   const options = {
     seed: { type: "string", default: "1" },
     minutes: { type: "string", default: "5" },
     engine: { type: "string", default: "postgresql" },
+    port: { type: "string" },
   } as const;
   const { values } = parseArgs({ args: [...arguments_], options });
+  const seeds = parseSeeds(values.seed);
+  const reports: ApplicationReport[] = [];
+  const rounds: Round[] = [];
+  const onRound = (round: Round): void => {
+    rounds.push(round);
+    console.log(describeRound(round));
+  };
   const lab = await LabSession.create({
-    port: values.engine === "postgresql" ? 18_076 : 18_176,
+    port: Number(values.port ?? (values.engine === "postgresql" ? 18_076 : 18_176)),
     file: exampleWith(values.engine),
   });
   try {
     await lab.up();
-    const report = await torture(lab, values.seed, Number(values.minutes) * 60_000, { print: console.log });
-    console.log(describeReports([report]));
-    if (hasFailed(report)) process.exitCode = 1;
+    for (const seed of seeds) {
+      console.log(`\nseed ${seed}`);
+      const report = await torture(lab, seed, Number(values.minutes) * 60_000, { onRound });
+      reports.push(report);
+      console.log(describeReports([report]));
+      if (hasFailed(report)) process.exitCode = 1;
+    }
   } finally {
+    // Also after an error, so that a long run doesn't lose its results.
+    if (reports.length > 0) {
+      console.log(`\n${describeFaults(rounds)}`);
+      console.log(`\ntotal of ${reports.length} of ${seeds.length} seeds\n${describeReports(reports)}`);
+    }
     await lab.dispose();
   }
 }
@@ -42,7 +61,7 @@ export async function torture(
   lab: LabSession,
   seed: string,
   lastsMs: number,
-  { first = [], print }: { readonly first?: readonly Fault[]; readonly print?: (line: string) => void },
+  { first = [], onRound }: { readonly first?: readonly Fault[]; readonly onRound?: (round: Round) => void },
 ): Promise<ApplicationReport> {
   const random = new SeededRandom(seed);
   const application = await Application.start(await lab.untilWhole(WHOLE_WITHIN_MS), random.split("application"));
@@ -63,10 +82,7 @@ export async function torture(
       await application.untilWorking();
       await lab.untilWhole(WHOLE_WITHIN_MS);
       await application.untilWorking();
-      const { writes, transfers } = application.longestGapsMs(from);
-      print?.(
-        `${name.padEnd(NAME_COLUMNS)} no write for ${writes} ms, no transfer for ${transfers} ms, whole after ${Math.round(performance.now() - from)} ms`,
-      );
+      onRound?.({ name, gapsMs: application.longestGapsMs(from), wholeAfterMs: Math.round(performance.now() - from) });
     }
     return await application.report();
   } finally {
