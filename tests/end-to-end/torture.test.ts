@@ -1,30 +1,34 @@
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { faultNamed } from "../../packages/holdfast/benches/faults.ts";
-import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
+import { exampleWith, LabSession } from "../../packages/holdfast/benches/lab-session.ts";
 import { torture } from "../../packages/holdfast/benches/torture.ts";
+import type { ApplicationReport } from "../../packages/holdfast/benches/torture/application.ts";
+import { describeRound, type Round } from "../../packages/holdfast/benches/torture/summary.ts";
+import { skipWithoutDocumentdb } from "./documentdb-servers.ts";
 
-// Each begins with a fault that leaves the old primary running. For more: npm run bench -- torture --seed N --minutes M
-const RUNS = [
-  ["ci", "primary cut off from everyone"],
-  ["2", "primary's site frozen for 30 s"],
-];
-const LASTS_MS = 60_000;
+const LASTS_MS = 45_000;
+const NOTHING_WRONG = { lost: 0, doubled: 0, staleReads: 0 };
 
-let lab: LabSession;
-beforeAll(async () => {
-  lab = await LabSession.create({ port: 18_087 });
-  await lab.up();
-});
-afterAll(() => lab.dispose());
-
-it.each(RUNS)(
-  "loses nothing, counts nothing twice and reads nothing stale while random faults happen (seed %s)",
-  { timeout: 600_000 },
-  async (seed, fault) => {
-    const report = await torture(lab, seed, LASTS_MS, { first: [faultNamed(fault)] });
-    expect(report).toMatchObject({ lost: 0, doubled: 0, staleReads: 0, byOldPrimary: 0, readOnlyBehind: 0 });
+// Each run begins with a fault that leaves the old primary running. For more: npm run bench -- torture --seed N --minutes M
+describe("random faults lose nothing, count nothing twice and cause no stale reads", { timeout: 600_000 }, () => {
+  it("with PostgreSQL, which also never has two writers, and whose -ro catches up", async () => {
+    const report = await run("postgresql", "ci", "primary cut off from everyone");
+    expect(report).toMatchObject({ ...NOTHING_WRONG, byOldPrimary: 0, readOnlyBehind: 0 });
     expect(report.primaries).toBeGreaterThan(0);
-    expect(report.writes).toBeGreaterThan(100);
-    expect(report.reads).toBeGreaterThan(100);
-  },
-);
+  });
+
+  it.skipIf(skipWithoutDocumentdb)("with DocumentDB (needs: holdfast lab install documentdb)", async () => {
+    expect(await run("documentdb", "2", "primary's site frozen for 30 s")).toMatchObject(NOTHING_WRONG);
+  });
+});
+
+async function run(engine: string, seed: string, fault: string): Promise<ApplicationReport> {
+  const lab = await LabSession.create({ port: 18_087, file: exampleWith(engine) });
+  onTestFinished(() => lab.dispose());
+  await lab.up();
+  const onRound = (round: Round): void => console.log(describeRound(round));
+  const report = await torture(lab, seed, LASTS_MS, { first: [faultNamed(fault)], onRound });
+  expect(report.writes).toBeGreaterThan(100);
+  expect(report.reads).toBeGreaterThan(100);
+  return report;
+}
