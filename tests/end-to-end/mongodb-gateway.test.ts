@@ -1,5 +1,6 @@
+import net from "node:net";
 import tls from "node:tls";
-import { Long, MongoClient, type ClientSession } from "mongodb";
+import { Long, MongoClient, type ClientSession, type Document } from "mongodb";
 import { pino } from "pino";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { randomId } from "../../apps/ratings-api/src/ids.ts";
@@ -85,8 +86,19 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     const cursor = numbers.find().sort({ n: 1 }).batchSize(10);
     await cursor.next();
     const { id } = cursor;
+    const files = () => servers.seattle.query("select pg_ls_dir('pg_documentdb_cursor_files')", "postgres");
+    expect(await files()).toHaveLength(1);
     await cursor.close();
+    await expect.poll(files).toHaveLength(0);
     await expect(open().db().command({ getMore: id, collection: "numbers" })).rejects.toMatchObject({ code: 43 });
+  });
+
+  it("lets the server's cleanup job keep the files of cursors for 10 minutes", async () => {
+    const rows = await servers.seattle.query(
+      "select current_setting('documentdb.defaultCursorExpiryTimeLimitSeconds') as seconds",
+      "postgres",
+    );
+    expect(rows).toEqual([{ seconds: "600" }]);
   });
 
   it("commits a transaction whole, rolls it back whole, and reports a conflict that can be tried again", async () => {
@@ -211,6 +223,26 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
       await holder.abortTransaction();
     });
 
+    it("has an unknown result if the database fails to look up a repeated commit", async () => {
+      const client = open();
+      const session = client.startSession();
+      session.startTransaction();
+      await client.db().collection("stock").insertOne({}, { session });
+      await session.commitTransaction();
+      const blocker = await servers.seattle.connect();
+      await blocker.query("begin; lock holdfast.mongodb_writes");
+      const txnNumber = Long.fromNumber(session.serverSession.txnNumber);
+      const repeated = client
+        .db("admin")
+        .command({ commitTransaction: 1, txnNumber, autocommit: false }, { session })
+        .catch((error: unknown) => error);
+      const waiting = `${CONNECTIONS} and wait_event_type = 'Lock'`;
+      await until(waiting, 1);
+      await servers.seattle.query(waiting.replace("select", "select pg_cancel_backend(pid)"));
+      const error = await repeated.finally(() => blocker.end());
+      expect(error).toMatchObject({ errorLabels: ["UnknownTransactionCommitResult"] });
+    });
+
     it("is committed if its commit is acknowledged, even if an abort arrives meanwhile", async () => {
       const client = open();
       const session = await begin(client);
@@ -273,6 +305,28 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     expect(await canceled.countDocuments()).toBe(2);
   });
 
+  it("waits for the standby before it answers a repeated schema change that has nothing left to do", async () => {
+    const { seattle, portland } = servers;
+    const database = open().db();
+    const commands = [
+      { create: "repeated" },
+      { createIndexes: "repeated", indexes: [{ key: { n: 1 }, name: "n" }] },
+      { drop: "dropped" },
+      { dropIndexes: "repeated", index: "dropped" },
+    ];
+    const send = (command: Document) => database.command(command).catch((error: unknown) => error);
+    for (const command of commands) await send(command);
+    const waiting =
+      "select from pg_stat_activity where application_name = 'mongodb-gateway' and wait_event = 'SyncRep'";
+    portland.freeze();
+    const answers = Promise.all(commands.map(send));
+    await expect
+      .poll(() => seattle.query(waiting))
+      .toHaveLength(commands.length)
+      .finally(() => portland.thaw("all"));
+    expect(await answers).toMatchObject([{ ok: 1 }, { ok: 1 }, { ok: 1 }, { codeName: "IndexNotFound" }]);
+  });
+
   it.each(["killed", "frozen"] as const)(
     "loses and doubles nothing when the primary is %s under writes",
     async (how) => {
@@ -332,6 +386,20 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
       } else from.thaw("all");
     },
   );
+
+  it("makes room for new clients by closing connections that haven't logged in", async () => {
+    await servers.killGateway();
+    await servers.startGateway({ CLIENTS_MAX: "3" });
+    const client = open();
+    await client.db().command({ ping: 1 });
+    const closed = vi.fn();
+    client.on("connectionClosed", closed);
+    const { hostname, port } = new URL(servers.url("shop"));
+    const silent = Array.from({ length: 5 }, () => net.connect(Number(port), hostname).on("error", () => undefined));
+    await expect.poll(() => silent.filter(({ destroyed }) => destroyed).length).toBeGreaterThanOrEqual(3);
+    for (const each of [open(), client]) await each.db().command({ ping: 1 });
+    expect(closed).not.toHaveBeenCalled();
+  });
 
   it("fails a command if the primary hangs and no other one takes over", async () => {
     await servers.killGateway();

@@ -12,6 +12,8 @@ export interface Query extends pg.QueryConfig {
   readonly transaction: WriteId | undefined;
   /** Whether it can be sent again after a failover if the first response was lost. */
   readonly repeatable: boolean;
+  /** Whether its result is returned only after the standby has all earlier changes. By default, that applies to queries that aren't repeatable. */
+  readonly waitsForStandby?: boolean;
 }
 
 interface Page {
@@ -27,7 +29,7 @@ const CURSORS_MAX = 10_000;
 export class Backend {
   /** Identifies the gateway for drivers behind a load balancer. */
   readonly serviceId = new ObjectId();
-  readonly cursors = new Cursors(CURSORS_MAX);
+  readonly cursors = new Cursors(CURSORS_MAX, (ids) => this.#deleteCursorFiles(ids));
   readonly transactions: Transactions;
   readonly primary: Primary;
   readonly #ownSessions = new OwnSessions();
@@ -37,9 +39,16 @@ export class Backend {
     this.transactions = new Transactions(primary);
   }
 
-  async query<Row extends pg.QueryResultRow>({ transaction, repeatable, ...query }: Query): Promise<readonly Row[]> {
-    const work = (connection: Connection) => connection.run<Row>(query);
-    if (transaction !== undefined) return await this.transactions.run(transaction, work);
+  async query<Row extends pg.QueryResultRow>({
+    transaction,
+    repeatable,
+    waitsForStandby = !repeatable,
+    ...query
+  }: Query): Promise<readonly Row[]> {
+    if (transaction !== undefined)
+      return await this.transactions.run(transaction, (connection) => connection.run<Row>(query));
+    const work = (connection: Connection) =>
+      waitsForStandby ? connection.runAndConfirm<Row>(query) : connection.run<Row>(query);
     return await this.primary.run(work, { repeatable });
   }
 
@@ -48,9 +57,15 @@ export class Backend {
     const [row] = await this.query<Page>(query);
     if (row === undefined) return OK;
     const id = cursor ?? BigInt(row.cursorid ?? 0);
-    if (row.continuation === null) this.cursors.delete(id);
+    if (row.continuation === null) this.cursors.finish(id);
     else this.cursors.keep(id, { database, continuation: row.continuation }, performance.now());
     return row.page;
+  }
+
+  /** Doesn't wait, because the client's own transaction may hold the last connection. After a failure, the server deletes the files when they expire. */
+  #deleteCursorFiles(ids: readonly bigint[]): void {
+    const text = "select documentdb_api_internal.delete_cursors($1)";
+    this.query({ text, values: [ids], transaction: undefined, repeatable: true }).catch(() => undefined);
   }
 
   async write(request: Request, kind: WriteKind, transaction: WriteId | undefined): Promise<Uint8Array> {

@@ -58,7 +58,7 @@ export const ownCommands: Readonly<
   },
   killcursors: ({ request, backend }) => {
     const ids = request.command["cursors"] as readonly bigint[];
-    const killed = ids.filter((id) => backend.cursors.delete(id));
+    const killed = backend.cursors.kill(ids);
     const missing = ids.filter((id) => !killed.includes(id));
     return { cursorsKilled: killed, cursorsNotFound: missing, cursorsAlive: [], cursorsUnknown: [], ...OK };
   },
@@ -126,6 +126,7 @@ async function createIndexes({ request, backend }: Asked): Promise<Document> {
     transaction: undefined,
     // Creating an existing index is a no-op, so a retry is safe.
     repeatable: true,
+    waitsForStandby: true,
   };
   const [row] = await backend.query<{ answer: Buffer; requests: Buffer | null }>(begun);
   if (row === undefined) return OK;
@@ -137,6 +138,7 @@ async function createIndexes({ request, backend }: Asked): Promise<Document> {
     values: [row.requests],
     transaction: undefined,
     repeatable: true,
+    waitsForStandby: true,
   };
   for (;;) {
     const [status] = await backend.query<{ answer: Buffer; complete: boolean }>(look);
