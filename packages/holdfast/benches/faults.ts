@@ -119,6 +119,19 @@ export const faults: readonly Fault[] = [
     },
   },
   {
+    // One of them is the leader. It continues with an expired lease, which the other one has renewed meanwhile.
+    name: "two controllers paused in turn",
+    inflict: async ({ lab, primary }) => {
+      await scaleControllers(lab, primary, 2);
+      for (const pid of await processes(lab, primary, isController)) {
+        await sleep(LASTS_MS / 2);
+        signal([pid], "SIGSTOP");
+        await sleep(LASTS_MS / 2);
+        signal([pid], "SIGCONT");
+      }
+    },
+  },
+  {
     name: "primary's database pod deleted",
     inflict: async ({ lab, primary }) => {
       await deletePods(lab, primary, "ratings-db-");
@@ -314,8 +327,8 @@ function commandLineOf(pid: number): string {
   }
 }
 
-/** DocumentDB's server is started through a loader, so its children keep the postmaster's arguments after their own title. */
-const isPostmaster = (commandLine: string): boolean => /^(?!.*postgres: ).*postgres -D /.test(commandLine);
+/** DocumentDB's server is started through a loader, so its children keep the postmaster's arguments after their own title. Restored servers have other folders. */
+const isPostmaster = (commandLine: string): boolean => /^(?!.*postgres: ).*postgres -D .*\/data $/.test(commandLine);
 const isOfServer = (commandLine: string): boolean => /postgres(:| -D )/.test(commandLine);
 const isController = (commandLine: string): boolean => commandLine.includes("/controller.js");
 const isOfDatabase = (commandLine: string): boolean => /postgres(-agent|:| -D )/.test(commandLine);

@@ -190,8 +190,8 @@ export class StoreModel {
   }
 
   #obey(site: SiteName, lease: Lease, holds: boolean): string | undefined {
-    const role = this.#rules.order(lease, site);
-    const order = holds ? role : withoutLease(role);
+    const assigned = this.#rules.order(lease, site);
+    const order = holds ? assigned : withoutLease(assigned);
     const database = this.#database(site);
     if (this.#rules.refuses(order, database)) return undefined;
     const { role, term, revision, follows, syncStandbys: waitsFor } = order;
