@@ -73,6 +73,13 @@ describe("a standby", () => {
     await site.until(({ relieved }) => relieved === true);
     const primary = await resolveUpstream(seattle.upstream);
     expect(await withUpstream(site.config, primary, site.signal, (client) => isRelieved(client, senders))).toBe(false);
+    // A fenced server is in recovery, and its own site is the last one that was promoted.
+    const own = await resolveUpstream(portland.upstream);
+    const asFormerPrimary = withUpstream(site.config, own, site.signal, async (client) => {
+      await client.query("set holdfast.site = seattle");
+      return await isRelieved(client, senders);
+    });
+    expect(await asFormerPrimary).toBe(false);
     site.plan.targets = targets;
     await archived();
   });

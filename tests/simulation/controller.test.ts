@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Fleet } from "../../packages/holdfast/src/core/spec/index.ts";
+import { SimulatedDatabase } from "../../packages/holdfast/src/simulator/index.ts";
 import { fleet, fleetWith, placeAt, portland, seattle, store } from "./small-fleet.ts";
 import type { SmallFleet } from "./small-fleet.ts";
 
@@ -160,6 +161,20 @@ describe("a store at two sites with a witness", () => {
       change: { kind: "failover", from: "seattle", reason: "seattle has not renewed its lease for 1000 ms" },
     });
     expect(await all.portland.endpoint()).toBe("127.1.1.1:5432");
+  });
+
+  it("gives a role to a primary that returns without its volume after its lease was left to expire", async () => {
+    const all = await fleetWith(["seattle", "portland"]);
+    all.portland.database.answering = false;
+    await all.clock.advance(5000);
+    all.seattle.database.answering = false;
+    await all.clock.advance(45_000);
+    const empty = new SimulatedDatabase("agent-token", all.clock);
+    const state = empty.state.bind(empty);
+    empty.state = async () => ({ ...(await state()), role: "stopped" });
+    all.seattle.databases.byHost.set("127.1.1.1", empty);
+    await all.clock.advance(1000);
+    expect(empty.requests.at(-1)).toMatchObject({ role: "fenced", term: 1 });
   });
 
   it("points the endpoints at the new primary while it is being promoted", async () => {

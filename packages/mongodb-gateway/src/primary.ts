@@ -2,11 +2,14 @@ import { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import type { Logger } from "pino";
+import { oneLoginAtATime } from "./one-login.ts";
 
 /** How long to wait for the first byte from a server. */
 const RESPONSE_MS = 5_000;
-/** How long the login may take after that. The server is up, and a retry would only add to its load. */
-const LOGIN_MS = 10_000;
+/** How long the login may take after that. A busy server may need longer than the first attempts wait, so each timeout doubles the next one. */
+const LOGIN_MS = { first: 2_000, last: 16_000 };
+/** The Service points to a new primary shortly before its promotion ends. Waiting for that costs less than logging in again. */
+const PROMOTION = { looks: 20, everyMs: 25 };
 /** Time between parallel attempts to connect: a tenth of the time since the first one, within these limits. */
 const STAGGER_MS = { min: 100, max: 1_000 };
 const LOOK_EVERY_MS = 250;
@@ -72,7 +75,7 @@ export class Connection extends pg.Client {
     await result.catch((error: unknown) => {
       if (!isAnswer(error)) throw error;
     });
-    await this.run({ text: "select pg_logical_emit_message(true, 'retry', '')" }).catch((cause: unknown) => {
+    await this.run({ text: "select pg_logical_emit_message(true, 'holdfast', '')" }).catch((cause: unknown) => {
       throw new Unconfirmed("the result was not confirmed by a standby", { cause });
     });
     return await result;
@@ -106,6 +109,7 @@ interface Server {
   /** Differs between servers, and after each restart. */
   readonly identity: string;
   readonly pool: pg.Pool;
+  readonly checkOut: () => Promise<pg.PoolClient>;
   /** Connects before all others, to avoid many logins at a new primary, and to check whether the server responds. */
   readonly first: Connection;
   readonly all: ReadonlySet<Connection>;
@@ -132,6 +136,7 @@ export class Primary {
   #server: Promise<Server> | undefined;
   /** Start of the first attempt to connect since a server last responded. */
   #connectingSince: number | undefined;
+  #loginMs = LOGIN_MS.first;
 
   constructor(settings: PrimarySettings, log: Logger) {
     this.#settings = settings;
@@ -184,7 +189,7 @@ export class Primary {
   async #checkOut(): Promise<CheckedOut> {
     const server = await this.#current();
     const connection = await connectionOf(server).catch((cause: unknown) => {
-      throw new NoConnection("all database connections are in use", { cause });
+      throw new NoConnection("couldn't get a connection to the database", { cause });
     });
     return {
       connection: connection as unknown as Connection,
@@ -221,13 +226,14 @@ export class Primary {
     };
     const { connection: first, loggedIn } = await firstToRespond(config, () => this.#staggerMs(), signal);
     const giveUp = (): void => first.closeNow();
-    const timeout = setTimeout(giveUp, LOGIN_MS);
+    const timeout = setTimeout(() => {
+      this.#loginMs = Math.min(2 * this.#loginMs, LOGIN_MS.last);
+      giveUp();
+    }, this.#loginMs);
     signal.addEventListener("abort", giveUp);
     try {
       await loggedIn;
-      const { rows } = await first.query<{ identity: string; standby: boolean }>(IDENTIFY);
-      const [found] = rows;
-      if (found === undefined || found.standby) throw new Error("the server isn't the primary");
+      const identity = await identifyPrimary(first);
       const all = new Set([first]);
       class Member extends Connection {
         constructor(settings: pg.ClientConfig) {
@@ -245,9 +251,10 @@ export class Primary {
       });
       // An idle connection broke, so the pool removes it.
       pool.on("error", () => undefined);
-      const server = { identity: found.identity, pool, first, all };
+      const server = { identity, pool, first, all, checkOut: oneLoginAtATime(pool) };
       first.once("end", () => this.#lost(server));
       this.#connectingSince = undefined;
+      this.#loginMs = LOGIN_MS.first;
       this.#log.info("connected to the primary");
       return server;
     } catch (cause) {
@@ -371,18 +378,27 @@ function wait(ms: number, signal: AbortSignal): Promise<boolean> {
 }
 
 /** Rejects if the primary is lost, because a closing pool doesn't reject pending connection requests. */
-function connectionOf({ pool, first }: Server): Promise<pg.PoolClient> {
+function connectionOf({ checkOut, first }: Server): Promise<pg.PoolClient> {
   return new Promise((resolve, reject) => {
     const onEnd = (): void => reject(new Error("the connection to the primary was lost"));
     first.once("end", onEnd);
-    void pool
-      .connect()
+    void checkOut()
       .then(resolve, reject)
       .finally(() => first.off("end", onEnd));
   });
 }
 
 const IDENTIFY = `select pg_is_in_recovery() as standby, concat_ws(' ', inet_server_addr(), inet_server_port(), pg_postmaster_start_time()) as identity`;
+
+/** Returns the server's identity. Throws if it isn't the primary, and doesn't become it soon. */
+async function identifyPrimary(connection: Connection): Promise<string> {
+  for (let look = 0; look < PROMOTION.looks; look += 1) {
+    const [found] = (await connection.query<{ identity: string; standby: boolean }>(IDENTIFY)).rows;
+    if (found?.standby === false) return found.identity;
+    await sleep(PROMOTION.everyMs);
+  }
+  throw new Error("the server isn't the primary");
+}
 
 function leave({ pool, all }: Server): void {
   for (const connection of all) connection.closeNow();

@@ -34,6 +34,8 @@ export class Agent {
   #desired: DesiredDatabase | undefined;
   /** True if the server is fenced because its lease expired, although the last requested role is primary. */
   #isLeaseExpired = false;
+  /** True from a request to be primary until one to be a standby. */
+  #wasPrimary = false;
 
   #reason = "";
   #reasonLogged = "";
@@ -108,7 +110,9 @@ export class Agent {
       "received a new desired state",
     );
     if (role === "primary") this.#endpoints.allow();
-    else if (role === "standby" && !this.#endpoints.isWithdrawn) void this.#endpoints.withdraw();
+    // Check again even after an expiry, because the controller's lease lasts a moment longer, and it may have restored the endpoints.
+    if (role === "standby" && this.#wasPrimary) void this.#endpoints.withdraw().then(() => this.#wake());
+    if (role !== "fenced") this.#wasPrimary = role === "primary";
     this.#isLeaseExpired = false;
     this.#reason = "applying a new desired state";
     this.#setDesired(desired);

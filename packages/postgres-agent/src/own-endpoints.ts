@@ -11,7 +11,7 @@ export interface OwnEndpoints {
   withdraw(): Promise<void>;
   /** Stops removing the endpoints when the server becomes primary again. The controller recreates them. */
   allow(): void;
-  /** True from a confirmed withdrawal until `allow`. Otherwise clients that expect the primary may still reach this server. */
+  /** True if the latest withdrawal was confirmed, until `allow`. Otherwise clients that expect the primary may still reach this server. */
   readonly isWithdrawn: boolean;
 }
 
@@ -36,7 +36,7 @@ export function ownEndpoints(environment: NodeJS.ProcessEnv, address: string, lo
         const slice = await askCluster<Slice>(environment, "GET", path);
         const isHere = slice?.endpoints?.some(({ addresses }) => addresses.includes(address)) ?? false;
         if (!isHere) {
-          if (attempt.signal === signal) isWithdrawn = !attempt.signal.aborted;
+          if (signal === attempt.signal) isWithdrawn = !attempt.signal.aborted;
           return;
         }
         const { uid, resourceVersion } = slice?.metadata ?? {};
@@ -57,6 +57,7 @@ export function ownEndpoints(environment: NodeJS.ProcessEnv, address: string, lo
     withdraw: async () => {
       attempt.abort();
       attempt = new AbortController();
+      isWithdrawn = false;
       await Promise.race([withdraw(attempt.signal), sleep(WAIT_MS, undefined, { ref: false })]);
     },
     allow: () => {

@@ -105,8 +105,8 @@ export async function askForBackup(
   timeoutMs: number,
 ): Promise<Answered> {
   const id = randomUUID();
-  const message = `interrupted. If the backup program at ${place.name} has already started the request, it continues: see \`holdfast backups\``;
-  return await interruptible(message, async (signal) => {
+  const message = `interrupted. If the backup program at ${place.name} has already started the request, it continues`;
+  const ask = async (signal: AbortSignal): Promise<Answered> => {
     try {
       await put(place, store, (_, now) =>
         JSON.stringify({ ...wish, id, startBy: new Date(now + START_WITHIN_MS).toISOString() } satisfies BackupRequest),
@@ -117,7 +117,8 @@ export async function askForBackup(
       await put(place, store, (stored) => (stored.includes(id) ? "" : stored)).catch(() => undefined);
       throw error;
     }
-  });
+  };
+  return await interruptible(message, ask, "Check `holdfast backups` before you run the command again.");
 }
 
 interface Answered {

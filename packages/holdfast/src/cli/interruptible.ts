@@ -6,7 +6,11 @@ import { RolloutConflict } from "../rollout/index.ts";
  * Handles Ctrl-C while clusters are changed: releases the locks, so that the same command can continue later. `message` describes what is
  * incomplete.
  */
-export async function interruptible<T>(message: string, act: (signal: AbortSignal) => Promise<T>): Promise<T> {
+export async function interruptible<T>(
+  message: string,
+  act: (signal: AbortSignal) => Promise<T>,
+  nextStep = "Run the same command again: it completes the work.",
+): Promise<T> {
   const stop = new AbortController();
   // Dozens of requests listen to this signal.
   setMaxListeners(0, stop.signal);
@@ -16,10 +20,7 @@ export async function interruptible<T>(message: string, act: (signal: AbortSigna
   try {
     return await act(stop.signal);
   } catch (error) {
-    if (stop.signal.aborted) {
-      const hint = "Run the same command again: it completes the work.";
-      throw new HoldfastError([{ code: "interrupted", message, hint }]);
-    }
+    if (stop.signal.aborted) throw new HoldfastError([{ code: "interrupted", message, hint: nextStep }]);
     if (!(error instanceof RolloutConflict)) throw error;
     const hint = "Wait until it has finished, then run `holdfast plan` again.";
     throw new HoldfastError([{ code: "rollout-conflict", message: error.message, hint }], { cause: error });

@@ -25,7 +25,7 @@ import { whereToStart } from "./wal-start.ts";
 
 /** Times in ticks. A tick is a second, except in tests. */
 const TICKS = {
-  /** How often a site checks whether the primary archives to its target. */
+  /** How often an archiving site checks whether the primary has taken over its target, and a relieved one reads the archive again. */
   relieved: 20,
   retryMax: 5,
   /** How often the archive is read again, to notice objects that were deleted. */

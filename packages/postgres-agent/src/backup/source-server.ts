@@ -52,14 +52,14 @@ export async function advanceSlot(client: Client, name: string, position: Lsn): 
 }
 
 /**
- * True if this server is a standby and the primary's site is among the senders to a target. A primary is never relieved: it can't see whether a standby's
+ * True if this server is a standby and the primary's site is among the senders to a target. A primary is never relieved, even while it is fenced: it can't see whether a standby's
  * backup pod works, and only it is sure to have every commit.
  */
 export async function isRelieved(client: Client, senders: readonly string[]): Promise<boolean> {
-  const { rows } = await client.query<{ site: string }>(
-    "select site from holdfast.promotion where pg_is_in_recovery() order by sequence desc limit 1",
+  const { rows } = await client.query<{ site: string; own: string }>(
+    "select site, current_setting('holdfast.site') as own from holdfast.promotion where pg_is_in_recovery() order by sequence desc limit 1",
   );
-  return rows.some(({ site }) => senders.includes(site));
+  return rows.some(({ site, own }) => site !== own && senders.includes(site));
 }
 
 /** True if the slot keeps more WAL than the server allows, so that the next checkpoint invalidates it. */

@@ -79,7 +79,7 @@ export class StoreRegister<T> {
     this.#ports = ports;
     const findProblem = ({ promised, accepted }: AcceptorState<T>): string | undefined =>
       Math.max(promised.n, accepted?.ballot.n ?? 0) > counterLimit(ports.clock.wallTime())
-        ? "its ballot is out of range"
+        ? "its ballot is out of range (if this concerns several voters, first check this node's clock)"
         : accepted && options.findProblem?.(accepted.register.value);
     this.#voters = options.voters.map((name) => new VoterClient(name, options.store, ports.peers, findProblem));
   }

@@ -1,3 +1,4 @@
+import { withoutLease } from "@holdfast/postgres-agent/fencing-rules";
 import type { StoreStatus } from "../../api-contract/index.ts";
 import { elapsedMs, instant } from "../../base/index.ts";
 import type { Instant } from "../../base/index.ts";
@@ -353,7 +354,7 @@ export class StoreReconciler {
     return Math.max(1, Math.min(renewMs, untilTakeoverMs > 0 ? untilTakeoverMs : renewMs));
   }
 
-  /** Applies the role that follows from the lease immediately, so that fencing is never delayed. */
+  /** Sends the database the role that follows from the lease. */
   async #applyRole(lease: Lease, signal: AbortSignal): Promise<void> {
     const { clock } = this.#ports;
     const { self } = this.#settings;
@@ -362,12 +363,16 @@ export class StoreReconciler {
     const until = this.#rules.writableUntil(this.#memory, heldUntil, this.#settings);
     const holds = serves && clock.now() < until;
     const role = this.#rules.desiredRole(lease, self);
-    // The site's other controller may have renewed the lease, so don't fence. If it hasn't, the agent has fenced the server at the expiry.
-    if (role.role === "primary" && !holds) await this.#database.observe(signal);
-    else {
-      const paceMs = serves || lease.phase === "electing" ? 0 : STANDBY_POLL_MS;
+    const paceMs = serves || lease.phase === "electing" ? 0 : STANDBY_POLL_MS;
+    if (role.role !== "primary" || holds) {
       await this.#database.reconcile(role, holds ? until : undefined, paceMs, signal);
+      return;
     }
+    // The site's other controller may have renewed the lease, so don't fence. If it hasn't, the agent has fenced the server at the expiry.
+    const state = await this.#database.observe(signal);
+    // An agent that lost its volume has no role, and needs one before it looks for restored data.
+    if (state !== undefined && state.term < lease.term)
+      await this.#database.reconcile(withoutLease(role), undefined, paceMs, signal);
   }
 
   #updateStatus(): void {
