@@ -18,7 +18,8 @@ const ANSWERS_MAX = 8;
  *
  * - Healthy sites are preferred over sites without a verdict. The latter are used as a fallback, because a new controller has no verdicts yet.
  * - Sites in sync are preferred over sites out of sync, which can't write and may return stale data.
- * - If all sites are down, `whenAllDown` decides. `answer-all` returns all of them, because wrong verdicts are more likely than an outage of every site.
+ * - If all sites are down, `whenAllDown` decides. `answer-all` returns all that are in sync, because wrong verdicts are more likely than an outage of every site.
+ *   During a failover, the surviving site may fail its probes for a moment, and users must not be sent back to the lost one.
  */
 export function chooseAnswers(
   { policy, whenAllDown }: Settings,
@@ -33,7 +34,8 @@ export function chooseAnswers(
   const [up, unjudged] = [thatAre("up"), thatAre("unknown")];
   const living = [up.filter(isInSync), unjudged.filter(isInSync), up, unjudged].find((sites) => sites.length > 0);
   if (living) return among(policy, living);
-  return whenAllDown === "answer-all" && candidates.length > 0 ? [{ weight: 1, sites: candidates }] : [];
+  const fallback = [candidates.filter(isInSync), candidates].find((sites) => sites.length > 0);
+  return whenAllDown === "answer-all" && fallback ? [{ weight: 1, sites: fallback }] : [];
 }
 
 /** Returns all sites of the policy, in order of preference if it has one. */

@@ -89,6 +89,14 @@ describe.each(policies)("$kind", (policy) => {
 });
 
 describe("answers", () => {
+  it("leave out a site that is out of sync, even if all sites are down", () => {
+    const settings = { policy: { kind: "priority", order: names }, whenAllDown: "answer-all" } as const;
+    const sitesIf = (isInSync: (name: string) => boolean) =>
+      chooseAnswers(settings, sites, () => "down", isInSync)[0]?.sites;
+    expect(sitesIf((name) => name === "b")).toEqual(["b"]);
+    expect(sitesIf(() => false)).toEqual(names);
+  });
+
   const up = { a: "up", b: "up", c: "up" } as const;
 
   it("carry the weights of the file", () => {
