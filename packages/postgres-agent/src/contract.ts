@@ -94,6 +94,8 @@ export interface CertificateState {
   readonly authorities: string;
   /** ISO 8601. */
   readonly expiresAt: string;
+  /** ISO 8601. From then on, operators are warned about the expiry. */
+  readonly renewBy: string;
 }
 
 /** An open transaction. Its statements are left out because they may contain data. */

@@ -48,10 +48,25 @@ export function describeCertificate(files: TlsFiles): CertificateState {
   const known = described.get(files);
   if (known !== undefined) return known;
   const { certificate, authorities } = files;
-  const expiresAt = new Date(new X509Certificate(certificate).validTo).toISOString();
-  const state = { id: digest(certificate), authorities: digest(authorities), expiresAt };
+  const state = {
+    id: digest(certificate),
+    authorities: digest(authorities),
+    ...expiryOf(new X509Certificate(certificate)),
+  };
   described.set(files, state);
   return state;
+}
+
+const WARNING_MS = 90 * 86_400_000;
+
+/** cert-manager renews a certificate when a third of its lifetime is left, so a short-lived one is overdue only at a quarter. */
+export function expiryOf({
+  validFrom,
+  validTo,
+}: Pick<X509Certificate, "validFrom" | "validTo">): Pick<CertificateState, "expiresAt" | "renewBy"> {
+  const [from, to] = [Date.parse(validFrom), Date.parse(validTo)];
+  const renewBy = to - Math.min(WARNING_MS, (to - from) / 4);
+  return { expiresAt: new Date(to).toISOString(), renewBy: new Date(renewBy).toISOString() };
 }
 
 function digest(text: string): string {

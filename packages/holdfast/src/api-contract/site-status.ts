@@ -70,7 +70,12 @@ export interface StoreStatus {
   /** Latest rotation state that this site's database has loaded (site-secrets). Absent before the first rotation. */
   readonly rotation?: string;
   /** The database server's certificate, with digests of it and of the trusted authorities. */
-  readonly certificate?: { readonly id: string; readonly authorities: string; readonly expiresAt: string };
+  readonly certificate?: {
+    readonly id: string;
+    readonly authorities: string;
+    readonly expiresAt: string;
+    readonly renewBy: string;
+  };
   /** How the primary became primary, and when. */
   readonly change?: {
     readonly kind: "begun" | "failover" | "switchover" | "forced";

@@ -64,7 +64,7 @@ async function observeObjects(
   });
   const known = (await Promise.all(lists)).filter(([, objects]) => objects !== undefined);
   const found = await unlessRefused(Promise.all(secrets), []);
-  const certificates = await unlessRefused(certificatesIn(cluster, signal), []);
+  const certificates = await unlessRefused(overdueCertificatesIn(cluster, signal), []);
   return {
     ...Object.fromEntries(known),
     ...(found === undefined ? {} : { secrets: found.flat() }),
@@ -74,13 +74,13 @@ async function observeObjects(
 
 const DAY_MS = 86_400_000;
 
-async function certificatesIn(
+async function overdueCertificatesIn(
   cluster: AdministeredCluster,
   signal: AbortSignal,
 ): Promise<NonNullable<ObservedObjects["certificates"]>> {
   const status = statusIn(await cluster.get({ apiVersion: "v1", kind: "ConfigMap", ...statusConfigMap }, signal));
   return (status?.stores ?? []).flatMap(({ name: store, certificate }) =>
-    certificate === undefined
+    certificate === undefined || Date.now() < Date.parse(certificate.renewBy)
       ? []
       : [{ store, daysLeft: Math.floor((Date.parse(certificate.expiresAt) - Date.now()) / DAY_MS) }],
   );

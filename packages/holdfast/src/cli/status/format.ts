@@ -144,14 +144,17 @@ function placeText(
 }
 
 const DAY_MS = 86_400_000;
-const WARN_DAYS = 90;
 
 /** Standbys and applications refuse a server with an expired certificate. */
-function expiryText({ expiresAt }: { readonly expiresAt: string }, c: Colors, now: Date): readonly string[] {
+function expiryText(
+  { expiresAt, renewBy }: { readonly expiresAt: string; readonly renewBy: string },
+  c: Colors,
+  now: Date,
+): readonly string[] {
   const days = Math.floor((Date.parse(expiresAt) - now.getTime()) / DAY_MS);
-  if (days >= WARN_DAYS) return [];
+  if (now < new Date(renewBy)) return [];
   const when = days < 0 ? c.red("its certificate has expired") : c.yellow(`its certificate expires in ${days} days`);
-  return [`${when} (\`holdfast rotate\` renews it)`];
+  return [`${when} (\`holdfast rotate\` renews it, unless you manage it yourself)`];
 }
 
 function silenceText({ since, lastedMs }: Silence): string {

@@ -99,11 +99,13 @@ describe("holdfast status", () => {
   });
 
   it("warns before a database's certificate expires", async () => {
-    const expiringAt = (expiresAt: string) => ({ certificate: { id: "a", authorities: "b", expiresAt } });
-    await places.says("seattle", { ...leads, ...expiringAt("2030-01-01T00:00:00.000Z") });
+    const expiringAt = (expiresAt: string, renewBy: string) => ({
+      certificate: { id: "a", authorities: "b", expiresAt, renewBy },
+    });
+    await places.says("seattle", { ...leads, ...expiringAt("2026-02-01T00:00:00.000Z", "2026-01-10T00:00:00.000Z") });
     expect(await shown()).not.toContain("certificate");
-    await places.says("seattle", { ...leads, ...expiringAt("2026-01-11T12:00:00.000Z") });
-    expect(await shown()).toContain("its certificate expires in 10 days (`holdfast rotate` renews it)");
+    await places.says("seattle", { ...leads, ...expiringAt("2026-01-11T12:00:00.000Z", "2025-12-20T00:00:00.000Z") });
+    expect(await shown()).toContain("its certificate expires in 10 days (`holdfast rotate` renews it");
   });
 
   it("names a voter that a site can't reach, with the reason", async () => {

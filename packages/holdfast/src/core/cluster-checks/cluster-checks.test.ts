@@ -252,12 +252,9 @@ const cases: readonly Case[] = [
     findings: ['error certificate-issuer: the ClusterIssuer "ours" isn\'t ready: bad account'],
   },
   {
-    what: "certificates of databases, one of which ends soon",
+    what: "a certificate of a database that expires soon",
     cluster: objects({
-      certificates: [
-        { store: "orders", daysLeft: 90 },
-        { store: "ratings-db", daysLeft: 89 },
-      ],
+      certificates: [{ store: "ratings-db", daysLeft: 89 }],
     }),
     findings: ["warning database-certificate: the certificate of ratings-db expires in 89 days"],
   },

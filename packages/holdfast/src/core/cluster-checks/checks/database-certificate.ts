@@ -1,15 +1,12 @@
 import type { ClusterCheck } from "../cluster-check.ts";
 
-const WARN_DAYS = 90;
-
 export const databaseCertificate: ClusterCheck = {
   id: "database-certificate",
   severity: "warning",
-  asks: "The certificates of the databases are valid for at least 90 more days.",
+  asks: "The certificates of the databases are valid for at least 90 more days, or for a quarter of their lifetime if that is less.",
   why: "Standbys and applications reject a server with an expired certificate.",
   *judge({ objects }) {
     for (const { store, daysLeft } of objects.certificates ?? []) {
-      if (daysLeft >= WARN_DAYS) continue;
       yield {
         severity: daysLeft < 0 ? "error" : "warning",
         message: `the certificate of ${store} ${daysLeft < 0 ? "has expired" : `expires in ${daysLeft} days`}`,
