@@ -1,4 +1,3 @@
-import { withoutLease } from "@holdfast/postgres-agent/fencing-rules";
 import type { StoreStatus } from "../../api-contract/index.ts";
 import { elapsedMs, instant } from "../../base/index.ts";
 import type { Instant } from "../../base/index.ts";
@@ -372,7 +371,7 @@ export class StoreReconciler {
     const state = await this.#database.observe(signal);
     // An agent that lost its volume has no role, and needs one before it looks for restored data.
     if (state !== undefined && state.term < lease.term)
-      await this.#database.reconcile(withoutLease(role), undefined, paceMs, signal);
+      await this.#database.reconcile({ ...role, role: "fenced" }, undefined, paceMs, signal);
   }
 
   #updateStatus(): void {

@@ -129,13 +129,10 @@ export const traffic = z
       })
       .prefault({})
       .meta({ id: "TrafficProbe", description: "Health check of each site." }),
-    whenAllDown: s
-      .choice(["answer-all", "answer-none"])
-      .prefault("answer-all")
-      .meta({
-        description:
-          "Answer if all sites appear down. With holdfast's DNS, `answer-all` leaves out sites whose data is out of sync.",
-      }),
+    whenAllDown: s.choice(["answer-all", "answer-none"]).prefault("answer-all").meta({
+      description:
+        "Answer if all sites appear down. With holdfast's DNS, `answer-all` leaves out sites whose data is out of sync.",
+    }),
     ingressController: s.choice(["f5-nginx", "traefik", "ingress-nginx"]).prefault("f5-nginx").meta({
       description:
         "Ingress controller of the sites: F5's NGINX Ingress Controller, Traefik, or the community's ingress-nginx, which has had no security fixes since March 2026.",
