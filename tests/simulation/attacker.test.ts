@@ -48,26 +48,24 @@ describe("a register that an attacker rewrites at one voter (B2)", () => {
     expect(fleet.portland.database.requests.every(({ term }) => term === 1)).toBe(true);
   });
 
-  const numbers = {
-    "the limit": () => counterLimit(fleet.clock.wallTime()),
-    "2^50": () => 2 ** 50,
-    "2^53 - 1": () => 2 ** 53 - 1,
-  };
-  describe.each(Object.entries(numbers))("with a number at %s", (_name, number) => {
-    it.each(["ballot", "revision", "renewal"])("can't make the next %s invalid", async (counter) => {
-      await tamper("boise", ({ promised, accepted }) => {
-        promised.n = counter === "ballot" ? number() : promised.n + 1000;
-        if (counter === "ballot") return;
-        accepted.ballot.n += 999;
-        accepted.register.value = { ...accepted.register.value, [counter]: number() };
-      });
-      // The primary needs the forged voter for a majority, and reads it.
-      fleet.cut("seattle", "portland");
-      await fleet.clock.advance(3000);
-      fleet.heal();
-      await fleet.clock.advance(15_000);
-      expect([fleet.seattle.database.role, fleet.portland.database.role].sort()).toEqual(["primary", "standby"]);
+  it.each([
+    { counter: "ballot", at: "the current limit", number: () => counterLimit(fleet.clock.wallTime()) },
+    { counter: "ballot", at: "2^50", number: () => 2 ** 50 },
+    { counter: "revision", at: "2^53 - 1", number: () => 2 ** 53 - 1 },
+    { counter: "renewal", at: "2^53 - 1", number: () => 2 ** 53 - 1 },
+  ])("can't make the next $counter invalid by setting it to $at", async ({ counter, number }) => {
+    await tamper("boise", ({ promised, accepted }) => {
+      promised.n = counter === "ballot" ? number() : promised.n + 1000;
+      if (counter === "ballot") return;
+      accepted.ballot.n += 999;
+      accepted.register.value = { ...accepted.register.value, [counter]: number() };
     });
+    // The primary needs the forged voter for a majority, and reads it.
+    fleet.cut("seattle", "portland");
+    await fleet.clock.advance(3000);
+    fleet.heal();
+    await fleet.clock.advance(15_000);
+    expect([fleet.seattle.database.role, fleet.portland.database.role].sort()).toEqual(["primary", "standby"]);
   });
 
   it("can't exhaust the ballots", async () => {

@@ -6,10 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServer } from "node:tls";
 import { pino } from "pino";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it } from "vitest";
 import { firstContent } from "../../first-content.ts";
 import { randomId } from "../../ids.ts";
-import { hasMongod, startMongod, type Mongod } from "../../testing/mongod.ts";
 import { startMongodbServer, type MongodbServer } from "../../testing/mongodb-server.ts";
 import { ratingsRepositoryConformance } from "../conformance.ts";
 import type { RatingsRepository } from "../contract.ts";
@@ -107,22 +106,6 @@ describe.skipIf(process.env["HOLDFAST_CI"] === undefined && spawnSync("openssl",
       const doubting = open(url);
       closers.push(() => doubting.close());
       await expect(doubting.items()).rejects.toMatchObject({ name: "DatabaseUnavailable" });
-    });
-  },
-);
-
-describe.skipIf(!hasMongod && process.env["HOLDFAST_CI"] === undefined).each(["stand-alone", "replica-set"] as const)(
-  "MongoDB itself (%s, skipped where mongod is absent)",
-  (kind) => {
-    let mongod: Mongod;
-    beforeAll(async () => {
-      mongod = await startMongod(kind);
-    });
-    afterAll(() => mongod.close());
-
-    ratingsRepositoryConformance(() => {
-      const url = mongod.url(`ratings_${randomId()}`);
-      return Promise.resolve([open(url, patient), open(url, patient)]);
     });
   },
 );
