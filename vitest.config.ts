@@ -42,6 +42,8 @@ const inProcess = {
   alias,
   // Most tests are pure. Loading all modules again for each file would take longer than the tests.
   isolate: false,
+  // The tests create many short-lived objects, so a larger young generation saves garbage collections.
+  execArgv: ["--max-semi-space-size=64", "--min-semi-space-size=64"],
 };
 
 const patience = { testTimeout: 300_000, hookTimeout: 300_000, expect: { poll: { timeout: 60_000 } } };
