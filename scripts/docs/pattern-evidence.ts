@@ -172,7 +172,7 @@ export const sources = {
   "page:hub": page("Azure Stack Hub", "docs/guide/azure-stack-hub.md", "# Azure Stack Hub"),
   "page:install": page("Install", "docs/guide/on-your-clusters.md", "# Install holdfast on your clusters"),
   "page:databases": page("Can I keep my database?", "docs/guide/databases.md", "# Can I keep my database?"),
-  "page:restore": page("Restore a store", "docs/guide/restore.md", "# Restore a database"),
+  "page:restore": page("Restore a database", "docs/guide/restore.md", "# Restore a database"),
 } satisfies Record<string, Source>;
 
 /**

@@ -105,7 +105,7 @@ it("refuses a context that two sites have, before any cluster is asked", async (
 
 it("says what is missing when no cluster is known", async () => {
   await expect(reached(example)).rejects.toThrow(
-    "clusters-unknown: no lab runs ratings, and your kubeconfig has no context",
+    'clusters-unknown: no lab runs the fleet "ratings", and your kubeconfig has no context',
   );
   await expect(reached(undefined)).rejects.toThrow("file-unreadable: cannot read holdfast.yaml");
   await expect(reached(example, { tacoma: "east" })).rejects.toThrow('site-unknown: the fleet has no site "tacoma"');

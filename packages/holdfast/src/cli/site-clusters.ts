@@ -202,7 +202,7 @@ function clustersUnknown(fleet: string, site: string, known: readonly string[]):
   return new HoldfastError([
     {
       code: "clusters-unknown",
-      message: `no lab runs ${fleet}, and your kubeconfig has no context named like one of its sites (${contexts})`,
+      message: `no lab runs the fleet "${fleet}", and your kubeconfig has no context named like one of its sites (${contexts})`,
       hint: `Set the contexts: --context ${site}=NAME.`,
     },
   ]);

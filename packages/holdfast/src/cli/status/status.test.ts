@@ -162,7 +162,9 @@ describe("holdfast status", () => {
       const unknown = await runCaptured(["status", example]);
       expect([unknown.exitCode, unknown.err]).toEqual([
         2,
-        expect.stringContaining("error[clusters-unknown]: no lab runs ratings, and your kubeconfig has no context"),
+        expect.stringContaining(
+          'error[clusters-unknown]: no lab runs the fleet "ratings", and your kubeconfig has no context',
+        ),
       ]);
       const misspelt = await runCaptured(["status", example, "--context", "tacoma=east"]);
       expect(misspelt.err).toContain('error[site-unknown]: the fleet has no site "tacoma"');
