@@ -97,7 +97,7 @@ async function repeatTrial(lab: LabSession, attempt: () => Promise<FaultTrial>, 
   return done;
 }
 
-/** With `untilConfirmed`, a lost site or link returns only after a new rating was confirmed without it. */
+/** Injects a fault while a client sends ratings. If `untilConfirmed` is set, a lost site or link is restored only after a new rating is confirmed. */
 export async function tryFault(
   lab: LabSession,
   fault: Fault,
