@@ -3,7 +3,8 @@ import type pg from "pg";
 import { Cursors } from "./cursors.ts";
 import { throwIfConflict, translateWriteErrors } from "./errors.ts";
 import type { Request } from "./messages.ts";
-import type { Connection, Primary } from "./primary.ts";
+import type { Connection } from "./connection.ts";
+import type { Primary } from "./primary.ts";
 import { Transactions } from "./transactions.ts";
 import { OwnSessions, writeIdOf, writeOnce, type WriteId, type WriteKind } from "./writes.ts";
 

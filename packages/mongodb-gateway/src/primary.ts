@@ -1,15 +1,24 @@
-import { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import type { Logger } from "pino";
+import {
+  Connection,
+  firstToRespond,
+  isAnswer,
+  NoConnection,
+  READ_ONLY,
+  Unconfirmed,
+  unreachable,
+} from "./connection.ts";
 import { oneLoginAtATime } from "./one-login.ts";
+import type { CheckOut, Lent } from "./one-login.ts";
 
-/** How long to wait for the first byte from a server. */
-const RESPONSE_MS = 5_000;
-/** How long the login may take after that. A busy server may need longer than the first attempts wait, so each timeout doubles the next one. */
+/** How long a login may take after the server's first byte. A busy server may need longer than the first attempts wait, so each timeout doubles the next one. */
 const LOGIN_MS = { first: 2_000, last: 16_000 };
 /** The Service points to a new primary shortly before its promotion ends. Waiting for that costs less than logging in again. */
-const PROMOTION = { looks: 20, everyMs: 25 };
+const PROMOTION = { looks: 50, everyMs: 10 };
+/** How long a new server's first connection also runs commands. Later it is reserved for checking that the server responds. */
+const LEND_FIRST_MS = 1_000;
 /** Time between parallel attempts to connect: a tenth of the time since the first one, within these limits. */
 const STAGGER_MS = { min: 100, max: 1_000 };
 const LOOK_EVERY_MS = 250;
@@ -23,103 +32,19 @@ const SESSION_OPTIONS = [
   "-c client_min_messages=warning",
 ].join(" ");
 
-/** There was no primary, or no connection to it, so nothing was sent. */
-class NoConnection extends Error {
-  override readonly name = "NoConnection";
-}
-
-/** The effect of the statement is unknown, because the connection broke, or no standby confirmed the commit. */
-export class Unconfirmed extends Error {
-  override readonly name = "Unconfirmed";
-}
-
-/** A client that can be closed immediately, and detects commits that no standby confirmed. */
-export class Connection extends pg.Client {
-  readonly #socket: Socket;
-  #unconfirmed = 0;
-  #running = 0;
-
-  constructor(config: pg.ClientConfig) {
-    const socket = new Socket();
-    super({ ...config, stream: () => socket });
-    this.#socket = socket;
-    // Also fails the running statement.
-    this.on("error", () => undefined);
-    // Each command that waits for a connection listens for the end of the first one.
-    this.setMaxListeners(0);
-    this.on("notice", ({ detail }) => {
-      if (detail?.includes("might not have been replicated") === true) this.#unconfirmed += 1;
-    });
-  }
-
-  /** Throws PostgreSQL's error, or Unconfirmed. */
-  async run<Row extends pg.QueryResultRow>(query: pg.QueryConfig): Promise<readonly Row[]> {
-    const before = this.#unconfirmed;
-    this.#running += 1;
-    const { rows } = await this.query<Row>(query)
-      .finally(() => (this.#running -= 1))
-      .catch((error: unknown) => {
-        if (isAnswer(error)) throw error;
-        throw new Unconfirmed("the connection to the database broke", { cause: error });
-      });
-    if (this.#unconfirmed > before) throw new Unconfirmed("the commit was not confirmed by a standby");
-    return rows;
-  }
-
-  /**
-   * Like `run`, but then waits until the standby has everything that the statement saw. A repeated schema change may write nothing, so its own commit
-   * doesn't wait, although the first attempt may be on this server only. That includes errors such as "index not found". Not for use in a transaction.
-   */
-  async runAndConfirm<Row extends pg.QueryResultRow>(query: pg.QueryConfig): Promise<readonly Row[]> {
-    const result = this.run<Row>(query);
-    await result.catch((error: unknown) => {
-      if (!isAnswer(error)) throw error;
-    });
-    await this.run({ text: "select pg_logical_emit_message(true, 'holdfast', '')" }).catch((cause: unknown) => {
-      throw new Unconfirmed("the result was not confirmed by a standby", { cause });
-    });
-    return await result;
-  }
-
-  /** Keeps the session from timing out. If the connection is broken, the next statement reports it. */
-  sendHeartbeat(): void {
-    if (this.#running === 0) this.run({ text: "select" }).catch(() => undefined);
-  }
-
-  /** Calls the listener when the first byte arrives, which is before the login. */
-  onResponse(listener: () => void): void {
-    this.#socket.once("data", listener);
-  }
-
-  closeNow(): void {
-    this.#socket.destroy();
-  }
-}
-
-/** The statement failed, but the session continues, and the server is the primary. */
-export function isAnswer(error: unknown): error is pg.DatabaseError {
-  return error instanceof pg.DatabaseError && error.severity === "ERROR" && error.code !== READ_ONLY;
-}
-
-/** SQLSTATE that a former primary returns for a write. Nothing was stored. */
-const READ_ONLY = "25006";
-
 /** The connections to a server, which are closed together. */
 interface Server {
   /** Differs between servers, and after each restart. */
   readonly identity: string;
   readonly pool: pg.Pool;
-  readonly checkOut: () => Promise<pg.PoolClient>;
+  readonly checkOut: CheckOut<Connection>;
   /** Connects before all others, to avoid many logins at a new primary, and to check whether the server responds. */
   readonly first: Connection;
   readonly all: ReadonlySet<Connection>;
 }
 
 /** A connection for several statements; `release(true)` closes it. */
-export interface CheckedOut {
-  readonly connection: Connection;
-  readonly release: (close?: boolean) => void;
-}
+export type CheckedOut = Lent<Connection>;
 
 export interface PrimarySettings {
   readonly url: string;
@@ -149,7 +74,7 @@ export class Primary {
    * Unconfirmed, or NoConnection after a timeout.
    */
   async run<T>(work: (connection: Connection) => Promise<T>, { repeatable }: { repeatable: boolean }): Promise<T> {
-    const { result, release } = await this.runAndKeep(work, { repeatable });
+    const { result, release } = await this.#run(work, { repeatable, isBrief: true });
     release();
     return result;
   }
@@ -159,10 +84,17 @@ export class Primary {
     work: (connection: Connection) => Promise<T>,
     { repeatable }: { repeatable: boolean },
   ): Promise<CheckedOut & { readonly result: T }> {
+    return await this.#run(work, { repeatable, isBrief: false });
+  }
+
+  async #run<T>(
+    work: (connection: Connection) => Promise<T>,
+    { repeatable, isBrief }: { repeatable: boolean; isBrief: boolean },
+  ): Promise<CheckedOut & { readonly result: T }> {
     const deadline = performance.now() + this.#settings.waitMs;
     for (let pause = PAUSE_MS.first; ; pause = Math.min(2 * pause, PAUSE_MS.last)) {
       try {
-        const { connection, release } = await this.#checkOut();
+        const { connection, release } = await this.#checkOut(isBrief);
         const result = await work(connection).catch((error: unknown) => {
           release(!isAnswer(error));
           throw error;
@@ -186,15 +118,10 @@ export class Primary {
     }
   }
 
-  async #checkOut(): Promise<CheckedOut> {
-    const server = await this.#current();
-    const connection = await connectionOf(server).catch((cause: unknown) => {
+  async #checkOut(isBrief: boolean): Promise<CheckedOut> {
+    return await connectionOf(await this.#current(), isBrief).catch((cause: unknown) => {
       throw new NoConnection("couldn't get a connection to the database", { cause });
     });
-    return {
-      connection: connection as unknown as Connection,
-      release: (close = false) => connection.release(close || undefined),
-    };
   }
 
   async close(): Promise<void> {
@@ -251,7 +178,9 @@ export class Primary {
       });
       // An idle connection broke, so the pool removes it.
       pool.on("error", () => undefined);
-      const server = { identity, pool, first, all, checkOut: oneLoginAtATime(pool) };
+      const lendsUntil = performance.now() + LEND_FIRST_MS;
+      const spare = { connection: first, isUsable: () => performance.now() < lendsUntil, close: giveUp };
+      const server = { identity, pool, first, all, checkOut: oneLoginAtATime(pool, spare) };
       first.once("end", () => this.#lost(server));
       this.#connectingSince = undefined;
       this.#loginMs = LOGIN_MS.first;
@@ -294,8 +223,7 @@ export class Primary {
       const server = await this.#server?.catch(() => undefined);
       if (server === undefined) continue;
       const settled = new AbortController();
-      const settle = (): void => settled.abort();
-      server.first.query("select").then(settle, settle);
+      void server.first.ping().then(() => settled.abort());
       await this.#replaceIfSilent(server, settled.signal);
       this.#connectingSince = undefined;
     }
@@ -326,63 +254,17 @@ export class Primary {
   }
 }
 
-interface Attempt {
-  readonly connection: Connection;
-  readonly loggedIn: Promise<unknown>;
-}
-
-/**
- * Starts attempts in parallel until a server responds to one, as in Happy Eyeballs (RFC 8305). An attempt that went to a silent server hangs even after
- * the Service has moved to the new primary. The others are closed at the first byte, so that only one logs in. Rejects as soon as one is refused.
- */
-async function firstToRespond(config: pg.ClientConfig, staggerMs: () => number, signal: AbortSignal): Promise<Attempt> {
-  const others = new Set<Connection>();
-  const timers: NodeJS.Timeout[] = [];
-  let cancel = (): void => undefined;
-  try {
-    signal.throwIfAborted();
-    return await new Promise<Attempt>((resolve, reject) => {
-      const start = (): void => {
-        const connection = new Connection(config);
-        const attempt = { connection, loggedIn: connection.connect() };
-        const win = (): void => {
-          others.delete(connection);
-          resolve(attempt);
-        };
-        others.add(connection);
-        connection.onResponse(win);
-        attempt.loggedIn.then(win, reject);
-        timers.push(setTimeout(start, staggerMs()));
-      };
-      start();
-      timers.push(setTimeout(() => reject(new Error(`no response within ${RESPONSE_MS} ms`)), RESPONSE_MS));
-      cancel = () => reject(new Error("the attempt was canceled"));
-      signal.addEventListener("abort", cancel);
-    });
-  } catch (cause) {
-    throw unreachable(cause);
-  } finally {
-    signal.removeEventListener("abort", cancel);
-    for (const timer of timers) clearTimeout(timer);
-    for (const connection of others) connection.closeNow();
-  }
-}
-
-function unreachable(cause: unknown): NoConnection {
-  return new NoConnection("the database can't be reached", { cause });
-}
-
 /** Returns false if the signal ended the wait. */
 function wait(ms: number, signal: AbortSignal): Promise<boolean> {
   return sleep(ms, true, { signal, ref: false }).catch(() => false);
 }
 
 /** Rejects if the primary is lost, because a closing pool doesn't reject pending connection requests. */
-function connectionOf({ checkOut, first }: Server): Promise<pg.PoolClient> {
+function connectionOf({ checkOut, first }: Server, isBrief: boolean): Promise<CheckedOut> {
   return new Promise((resolve, reject) => {
     const onEnd = (): void => reject(new Error("the connection to the primary was lost"));
     first.once("end", onEnd);
-    void checkOut()
+    void checkOut(isBrief)
       .then(resolve, reject)
       .finally(() => first.off("end", onEnd));
   });

@@ -5,7 +5,7 @@ import { CommandError, translateError, type Label } from "./errors.ts";
 import { Login } from "./login.ts";
 import { MESSAGE_BYTES_MAX, type Request } from "./messages.ts";
 import { ownCommands } from "./own-commands.ts";
-import { isAnswer } from "./primary.ts";
+import { isAnswer } from "./connection.ts";
 import { writeIdOf, type WriteId } from "./writes.ts";
 
 const OK = serialize({ ok: 1 });

@@ -1,7 +1,8 @@
 import { serialize } from "bson";
 import pg from "pg";
+import { isAnswer, type Connection } from "./connection.ts";
 import { CommandError, translateError } from "./errors.ts";
-import { isAnswer, type CheckedOut, type Connection, type Primary } from "./primary.ts";
+import type { CheckedOut, Primary } from "./primary.ts";
 import { settleTransaction, writeOnce, type WriteId } from "./writes.ts";
 
 /** MongoDB's transactionLifetimeLimitSeconds. */
@@ -45,7 +46,8 @@ export class Transactions {
       rollBack(this.#take(keyOf(id)));
       const endsAt = performance.now() + LIFETIME_MS;
       const timer = setInterval(() => {
-        if (performance.now() < endsAt) connection.sendHeartbeat();
+        // Keeps the session from timing out. If the connection is broken, the next statement reports it.
+        if (performance.now() < endsAt) void connection.ping();
         else this.abort(id);
       }, SILENCE_MS / 4).unref();
       this.#open.set(keyOf(id), { number: id.number, timer, connection, release });

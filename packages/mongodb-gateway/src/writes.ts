@@ -1,7 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { serialize } from "bson";
 import { CommandError } from "./errors.ts";
-import type { Connection, Primary } from "./primary.ts";
+import type { Connection } from "./connection.ts";
+import type { Primary } from "./primary.ts";
 
 /** The client's ID for a write, which makes retries idempotent. */
 export interface WriteId {
