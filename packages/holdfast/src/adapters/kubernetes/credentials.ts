@@ -1,6 +1,7 @@
 import { Agent as HttpAgent } from "node:http";
 import { Agent } from "node:https";
 import type { RequestOptions } from "node:https";
+import { createSecureContext } from "node:tls";
 import type { KubeConfig } from "@kubernetes/client-node";
 import { unlessAborted } from "../../base/index.ts";
 import { ClusterError } from "../../ports/index.ts";
@@ -92,10 +93,9 @@ function agentFor(options: RequestOptions, proxyUrl: string | undefined, server:
   const keep = { keepAlive: true, maxFreeSockets: 4, scheduling: "lifo" } as const;
   if (server?.startsWith("http:")) return new HttpAgent(keep);
   const { ca, cert, key, pfx, passphrase, servername, rejectUnauthorized } = options;
-  return new Agent({
-    ...keep,
-    ...withoutUndefined({ ca, cert, key, pfx, passphrase, servername, rejectUnauthorized }),
-  });
+  // Without a shared context, each attempt to reach a lost site would parse the certificates again.
+  const secureContext = createSecureContext(withoutUndefined({ ca, cert, key, pfx, passphrase }));
+  return new Agent({ ...keep, secureContext, ...withoutUndefined({ servername, rejectUnauthorized }) });
 }
 
 function withoutUndefined<T extends object>(options: T): { [Key in keyof T]: Exclude<T[Key], undefined> } {
