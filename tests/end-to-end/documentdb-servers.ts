@@ -25,8 +25,13 @@ export class DocumentdbServers {
   seattle!: AgentProcess;
   portland!: AgentProcess;
 
-  async start(): Promise<void> {
-    const environment = { POSTGRES_BIN_DIR: documentdbPrograms ?? "", DATABASE_OPTIONS: '{"documentdb":true}' };
+  /** `extra` is added to the environment of both agents. */
+  async start(extra: Record<string, string> = {}): Promise<void> {
+    const environment = {
+      POSTGRES_BIN_DIR: documentdbPrograms ?? "",
+      DATABASE_OPTIONS: '{"documentdb":true}',
+      ...extra,
+    };
     this.seattle = await this.#fleet.add("seattle", environment);
     this.portland = await this.#fleet.add("portland", environment);
     await this.seattle.become("primary", 1, { standbys: ["portland"] });

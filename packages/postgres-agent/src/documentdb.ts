@@ -2,6 +2,7 @@ import { join } from "node:path";
 import pg from "pg";
 import type { AgentConfig } from "./config.ts";
 import { makeEmptyFolder, type Owner } from "./files.ts";
+import { cursorFileLimitMb } from "./volume.ts";
 
 const { escapeIdentifier } = pg;
 
@@ -18,7 +19,11 @@ export function documentdbSocket(folder: string, port: number): Readonly<Record<
   return { unix_socket_directories: folder, "documentdb.localhost_connection_string": `host=${folder} port=${port}` };
 }
 
-export function documentdbSettings(database: string, port: number): Readonly<Record<string, string | number>> {
+export function documentdbSettings(
+  database: string,
+  port: number,
+  volumeBytes: number,
+): Readonly<Record<string, string | number>> {
   return {
     ...documentdbSocket(SEEN_FROM_SERVER, port),
     "cron.database_name": database,
@@ -28,6 +33,7 @@ export function documentdbSettings(database: string, port: number): Readonly<Rec
     max_worker_processes: 24,
     // As in MongoDB. The job that deletes old cursor files reads this, so it can't be a setting of the gateway's sessions.
     "documentdb.defaultCursorExpiryTimeLimitSeconds": 600,
+    "documentdb.maxCursorIntermediateFileSizeMB": cursorFileLimitMb(volumeBytes),
   };
 }
 
@@ -41,6 +47,14 @@ export function documentdbAccess({ database }: AgentConfig, admitsApplication: b
 
 export async function makeSocketFolder(data: string, owner: Owner | undefined): Promise<void> {
   await makeEmptyFolder(join(data, SOCKET_FOLDER), owner);
+}
+
+/** Within the data folder. Has a file with the remaining results of each open cursor over a sorted or aggregated query. */
+export const CURSOR_FOLDER = "pg_documentdb_cursor_files";
+
+/** Ends all cursors that have a file. `client` must be connected to the application's database. */
+export async function deleteCursorFiles(client: pg.Client): Promise<void> {
+  await client.query("select documentdb_api_internal.cursor_directory_cleanup(0)");
 }
 
 /** Creates the extension and the gateway's functions in the application's database. Idempotent. */

@@ -60,7 +60,9 @@ export function renderSettings(config: AgentConfig, major: number, folder: strin
       ...options.extensions.filter((name) => name === "pg_stat_statements"),
       ...(options.documentdb === true ? DOCUMENTDB_LIBRARIES : []),
     ].join(", "),
-    ...(options.documentdb === true ? documentdbSettings(config.database, config.postgresPort) : {}),
+    ...(options.documentdb === true
+      ? documentdbSettings(config.database, config.postgresPort, wanted.volumeBytes)
+      : {}),
     fsync: "on",
     full_page_writes: "on",
     password_encryption: "scram-sha-256",

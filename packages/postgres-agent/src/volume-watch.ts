@@ -1,7 +1,10 @@
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { QueryConfig } from "pg";
 import type { AgentConfig } from "./config.ts";
 import type { DataFolder } from "./data-folder.ts";
+import { CURSOR_FOLDER, deleteCursorFiles } from "./documentdb.ts";
+import { folderBytes } from "./files.ts";
 import type { Log } from "./log.ts";
 import { ownLogin } from "./prepare.ts";
 import { close, connect } from "./session.ts";
@@ -18,8 +21,8 @@ interface Parts {
 }
 
 /**
- * Watches the data volume. If the disk of a primary is nearly full, it drops the WAL that is kept for standbys, because they can be cloned again. It runs
- * in a separate loop, so that a hanging disk doesn't delay fencing.
+ * Watches the data volume. If the disk of a primary is nearly full, it deletes cursor files, and then the WAL that is kept for standbys, because they can be
+ * cloned again. It runs in a separate loop, so that a hanging disk doesn't delay fencing.
  */
 export class VolumeWatch {
   readonly #parts: Parts;
@@ -58,9 +61,27 @@ export class VolumeWatch {
     if (Math.abs(sizeBytes - this.#sizeBytes) > sizeBytes / 10) this.#sizeBytes = sizeBytes;
     const missingBytes = reserveBytes(this.#sizeBytes) - space.freeBytes;
     if (missingBytes <= 0 || !this.#isPrimary()) return;
-    await this.#release(missingBytes).catch((error: unknown) =>
+    const freedBytes = await this.#deleteCursorFiles().catch((error: unknown) => {
+      log.warn({ error: String(error) }, "the disk is nearly full, and deleting cursor files failed");
+      return 0;
+    });
+    if (freedBytes >= missingBytes) return;
+    await this.#release(missingBytes - freedBytes).catch((error: unknown) =>
       log.warn({ error: String(error) }, "the disk is nearly full, and dropping replication slots failed"),
     );
+  }
+
+  /** Returns the number of bytes that were freed. */
+  async #deleteCursorFiles(): Promise<number> {
+    const { config, data, log } = this.#parts;
+    const size = () => folderBytes(join(data.path, CURSOR_FOLDER)).catch(() => 0);
+    const before = await size();
+    if (before === 0) return 0;
+    const client = await connect({ ...ownLogin(config), database: config.database });
+    await deleteCursorFiles(client).finally(() => close(client));
+    const freedBytes = Math.max(0, before - (await size()));
+    log.warn({ freed: formatBytes(freedBytes) }, "the disk is nearly full: deleted the files of open cursors");
+    return freedBytes;
   }
 
   async #release(missingBytes: number): Promise<void> {

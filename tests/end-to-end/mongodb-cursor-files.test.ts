@@ -1,0 +1,38 @@
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { DocumentdbServers, skipWithoutDocumentdb } from "./documentdb-servers.ts";
+
+describe.skipIf(skipWithoutDocumentdb)("cursor files on a volume of 400 MB", () => {
+  const servers = new DocumentdbServers();
+  beforeAll(() => servers.start({ VOLUME_MB: "400" }));
+  afterAll(() => servers.close());
+
+  it("are limited in size, and deleted before they fill the volume", async () => {
+    const client = servers.client();
+    onTestFinished(() => client.close());
+    const texts = client.db().collection("texts");
+    await texts.insertOne({ text: "x".repeat(1_000_000) });
+    const openCursor = async (megabytes: number) => {
+      const copies = [{ $addFields: { n: { $range: [0, megabytes] } } }, { $unwind: "$n" }];
+      const cursor = texts.aggregate(copies, { batchSize: 1 });
+      await cursor.next();
+      return cursor;
+    };
+    await expect(openCursor(40)).rejects.toThrow("exceeded the limit 32 MB");
+
+    // The agent looks once a second, so wait until it has seen each file.
+    const oldest = await openCursor(25);
+    for (
+      let megabytes = 25;
+      megabytes < 400 && !servers.seattle.log.includes("files of open cursors");
+      megabytes += 25
+    ) {
+      const { freeBytes = 0 } = await servers.seattle.state();
+      await openCursor(25);
+      await servers.seattle.until("it has measured", (state) => Math.abs((state.freeBytes ?? 0) - freeBytes) > 20e6);
+    }
+
+    await expect(oldest.next()).rejects.toMatchObject({ code: 43 });
+    await texts.insertOne({ text: "the standby is still in sync" });
+    expect(servers.seattle.log).not.toContain("dropped the replication slots");
+  });
+});
