@@ -132,6 +132,18 @@ it("replaces a dead leader at a standby's site, which would miss the election", 
   expect(fleet.portland.store()).toMatchObject({ role: "primary", term: 2 });
 });
 
+it("replaces a dead leader at a site that lost the primary before the other controller could take over", async () => {
+  const resume = fleet.seattle.replicas.find((replica) => replica !== first)!.pause();
+  first.kill();
+  await fleet.clock.advance(1500);
+  expect(fleet.portland.store()).toMatchObject({ role: "primary", term: 2 });
+  resume();
+  // The leader's Kubernetes Lease is still valid after this time.
+  await fleet.clock.advance(1500);
+  expect(fleet.seattle.database.requests.at(-1)).toMatchObject({ role: "standby", term: 2 });
+  expect(await fleet.seattle.endpoint()).not.toBe("127.1.1.1:5432");
+});
+
 it("doesn't count a site's time as a standby as a late renewal", async () => {
   for (const site of ["seattle", "portland"]) {
     fleet.cut("seattle", "portland");

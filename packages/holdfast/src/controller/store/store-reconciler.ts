@@ -2,13 +2,9 @@ import type { StoreStatus } from "../../api-contract/index.ts";
 import { elapsedMs, instant } from "../../base/index.ts";
 import type { Instant } from "../../base/index.ts";
 import {
-  versionOf,
-  withCurrentTtl,
-  candidatesOf,
   failoverRules,
   failoverSettings,
   firstLease,
-  isDownWithoutStandby,
   isSteppingDown,
   takeoverDelayMs,
   recordExpiry,
@@ -32,6 +28,7 @@ import type { Leading } from "../leadership.ts";
 import { following, repeat } from "../repeat.ts";
 import { followOwnVoter } from "../register/own-voter.ts";
 import { DatabaseReconciler } from "./database-reconciler.ts";
+import { LeaderWatch } from "./leader-watch.ts";
 import { isServing, LeaseClient } from "./lease-client.ts";
 import type { LeaseClientPorts } from "./lease-client.ts";
 import { describeStatus } from "./store-status.ts";
@@ -62,14 +59,13 @@ export class StoreReconciler {
   readonly #settings: FailoverSettings;
   readonly #leases: LeaseClient;
   readonly #database: DatabaseReconciler;
+  readonly #leader: LeaderWatch;
   readonly #notifier = new Notifier();
   readonly #onChange: () => void;
   readonly #rules: FailoverRules;
   #memory: PrimaryMemory | undefined;
   /** Start time of the last renewal that reached the database. */
   #inEffectSince: Instant | undefined;
-  /** When this replica last acted as leader, and on which version of the lease. */
-  #lastLed: { readonly at: Instant; readonly version: string } | undefined;
   #place = "";
   #status: StoreStatus;
 
@@ -92,6 +88,7 @@ export class StoreReconciler {
     const databaseTerm = (): number => this.#database.state?.term ?? 0;
     this.#leases = new LeaseClient({ store: store.name, voters, settings: this.#settings, rules, databaseTerm }, ports);
     this.#database = new DatabaseReconciler(fleet, store, self, ports);
+    this.#leader = new LeaderWatch(this.#settings, this.#leases, this.#database, ports.clock);
     this.#status = this.#describe();
   }
 
@@ -194,7 +191,7 @@ export class StoreReconciler {
         ? await this.#reconcileAsPrimary(lease, signal)
         : await this.#reconcileAsStandby(lease, signal);
     } finally {
-      if (wasLeader) this.#lastLed = this.lease && { at: this.#ports.clock.now(), version: versionOf(this.lease) };
+      if (wasLeader) this.#leader.recordOwnTurn();
       this.#updateStatus();
     }
   }
@@ -209,7 +206,7 @@ export class StoreReconciler {
     const now = clock.now();
     const isStill =
       lease.phase === "electing" ||
-      this.#leases.view.unchangedForMs(now) >= Math.min(ttlMs / 2, this.#overdueMs(lease));
+      this.#leases.view.unchangedForMs(now) >= Math.min(ttlMs / 2, this.#leader.overdueMs(lease));
     // Renewals in this site's own voter don't show that the others are reachable again. Only a read clears the error.
     const hasError = isServing(lease, self) && this.#leases.registerError !== "";
     return (isStill || hasError) && elapsedMs(this.#leases.readAt, now) >= renewMs / 2;
@@ -242,35 +239,21 @@ export class StoreReconciler {
     await this.#leases.create(firstLease(this.#settings, clock.wallTime().toISOString()), signal);
   }
 
-  /** Runs while the site's other replica is the leader. Watches the lease, and takes over if the leader misses a renewal. */
+  /** Runs while the site's other replica is the leader. Takes over if the leader fails. */
   async #reconcileAsFollower(lease: Lease | undefined, signal: AbortSignal): Promise<number> {
     const { clock } = this.#ports;
     this.#leases.heldSince = this.#inEffectSince = undefined;
     this.#memory = undefined;
     if (elapsedMs(this.#database.seenAt, clock.now()) >= STANDBY_POLL_MS) await this.#database.observe(signal);
     if (!lease) return this.#settings.renewMs;
-    const remainingMs = this.#overdueMs(lease) - this.#leases.view.unchangedForMs(clock.now());
+    if (await this.#leader.hasMissedTerm(lease, signal))
+      this.#leading.challenge(`the database of ${this.store.name} didn't get its role for term ${lease.term}`);
+    const remainingMs = this.#leader.overdueMs(lease) - this.#leases.view.unchangedForMs(clock.now());
     if (remainingMs > 0) return Math.min(remainingMs, this.#settings.renewMs);
-    if (!this.#couldTakeoverHelp(lease)) return this.#settings.renewMs;
     // #needsRead has just caused a read of all voters, so the lease really wasn't renewed. It isn't just this site's own voter that is stale.
-    this.#leading.challenge(`the lease of ${this.store.name} wasn't renewed in time`);
+    if (this.#leader.couldTakeoverHelp(lease))
+      this.#leading.challenge(`the lease of ${this.store.name} wasn't renewed in time`);
     return this.#settings.renewMs;
-  }
-
-  #couldTakeoverHelp(lease: Lease): boolean {
-    const { self, renewMs } = this.#settings;
-    // The leader lets this lease expire on purpose.
-    if (isServing(lease, self) && isDownWithoutStandby(lease, this.#database.state)) return false;
-    if (this.#lastLed?.version !== versionOf(lease)) return true;
-    // This replica has already tried. It tries again if it can reach a majority, because its successor may have failed too.
-    return this.#leases.registerError === "" && elapsedMs(this.#lastLed.at, this.#ports.clock.now()) >= renewMs;
-  }
-
-  /** Returns how long the lease may be unchanged before this site's leader counts as failed. */
-  #overdueMs(lease: Lease): number {
-    const { self, holdMs } = withCurrentTtl(this.#settings, lease);
-    if (isServing(lease, self)) return holdMs / 2;
-    return candidatesOf(lease).includes(self) ? takeoverDelayMs(lease, this.#settings) + holdMs / 2 : Infinity;
   }
 
   /** Runs while the register names this site as primary. */
