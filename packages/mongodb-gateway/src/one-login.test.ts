@@ -12,7 +12,7 @@ function setUp() {
     }
   }
   const pool = new pg.Pool({ max: 5, idleTimeoutMillis: 0, Client: Client as unknown as new () => pg.ClientBase });
-  const spare = { connection: {}, isUsable: vi.fn(() => true), close: vi.fn() };
+  const spare = { connection: {}, isUsable: vi.fn(() => true) };
   return { logins, spare, checkOut: oneLoginAtATime(pool, spare) };
 }
 
@@ -35,7 +35,7 @@ it("serves waiting commands with the first connection, and logs in once at a tim
   expect((await fourth).connection).not.toBe(connection);
 });
 
-it("lends the spare connection to one brief command at a time, and never again after it was closed", async () => {
+it("lends the spare connection to one brief command at a time, and never again after an error", async () => {
   const { logins, spare, checkOut } = setUp();
   const first = await checkOut(true);
   expect(first.connection).toBe(spare.connection);
@@ -45,7 +45,6 @@ it("lends the spare connection to one brief command at a time, and never again a
   first.release();
   expect((await third).connection).toBe(spare.connection);
   (await third).release(true);
-  expect(spare.close).toHaveBeenCalledOnce();
   logins[0]?.();
   await expect.poll(() => logins).toHaveLength(2);
   logins[1]?.();

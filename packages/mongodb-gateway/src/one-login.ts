@@ -12,7 +12,6 @@ export type CheckOut<Client> = (isBrief: boolean) => Promise<Lent<Client>>;
 interface Spare<Client> {
   readonly connection: Client;
   readonly isUsable: () => boolean;
-  readonly close: () => void;
 }
 
 /**
@@ -31,8 +30,8 @@ export function oneLoginAtATime<Client>(pool: pg.Pool, spare: Spare<Client>): Ch
   const lendSpare = (): Lent<Client> => {
     isSpareLent = true;
     const release = (close = false): void => {
-      if (close) spare.close();
-      else isSpareLent = false;
+      // Its owner still needs it, so after an error it stays open, but isn't lent again.
+      isSpareLent = close;
       wake();
     };
     return { connection: spare.connection, release };

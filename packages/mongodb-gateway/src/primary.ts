@@ -179,7 +179,7 @@ export class Primary {
       // An idle connection broke, so the pool removes it.
       pool.on("error", () => undefined);
       const lendsUntil = performance.now() + LEND_FIRST_MS;
-      const spare = { connection: first, isUsable: () => performance.now() < lendsUntil, close: giveUp };
+      const spare = { connection: first, isUsable: () => performance.now() < lendsUntil };
       const server = { identity, pool, first, all, checkOut: oneLoginAtATime(pool, spare) };
       first.once("end", () => this.#lost(server));
       this.#connectingSince = undefined;

@@ -34,6 +34,8 @@ export function documentdbSettings(
     // As in MongoDB. The job that deletes old cursor files reads this, so it can't be a setting of the gateway's sessions.
     "documentdb.defaultCursorExpiryTimeLimitSeconds": 600,
     "documentdb.maxCursorIntermediateFileSizeMB": cursorFileLimitMb(volumeBytes),
+    // No limit: the extension keeps counting the files of failed queries, and would refuse all cursors after 5,000 of them.
+    "documentdb.maxCursorFileCount": 0,
   };
 }
 
@@ -54,6 +56,9 @@ export const CURSOR_FOLDER = "pg_documentdb_cursor_files";
 
 /** Ends all cursors that have a file. `client` must be connected to the application's database. */
 export async function deleteCursorFiles(client: pg.Client): Promise<void> {
+  // A deleted file keeps growing while its query runs.
+  await client.query(`select pg_cancel_backend(pid) from pg_stat_activity
+    where application_name = 'mongodb-gateway' and state = 'active' and query like '%cursor_first_page%'`);
   await client.query("select documentdb_api_internal.cursor_directory_cleanup(0)");
 }
 

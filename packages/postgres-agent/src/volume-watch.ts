@@ -59,29 +59,28 @@ export class VolumeWatch {
     if (space === undefined) return;
     const sizeBytes = Math.min(space.totalBytes, config.volumeBytes ?? Infinity);
     if (Math.abs(sizeBytes - this.#sizeBytes) > sizeBytes / 10) this.#sizeBytes = sizeBytes;
-    const missingBytes = reserveBytes(this.#sizeBytes) - space.freeBytes;
-    if (missingBytes <= 0 || !this.#isPrimary()) return;
-    const freedBytes = await this.#deleteCursorFiles().catch((error: unknown) => {
+    const missing = (seen = space): number => reserveBytes(this.#sizeBytes) - seen.freeBytes;
+    if (missing() <= 0 || !this.#isPrimary()) return;
+    const hasDeleted = await this.#deleteCursorFiles().catch((error: unknown) => {
       log.warn({ error: String(error) }, "the disk is nearly full, and deleting cursor files failed");
-      return 0;
+      return false;
     });
-    if (freedBytes >= missingBytes) return;
-    await this.#release(missingBytes - freedBytes).catch((error: unknown) =>
+    const stillMissingBytes = missing(hasDeleted ? await volume.lookNow() : space);
+    if (stillMissingBytes <= 0) return;
+    await this.#release(stillMissingBytes).catch((error: unknown) =>
       log.warn({ error: String(error) }, "the disk is nearly full, and dropping replication slots failed"),
     );
   }
 
-  /** Returns the number of bytes that were freed. */
-  async #deleteCursorFiles(): Promise<number> {
+  /** Keeps small files, because an operator may need a cursor to clean up a database that is nearly full. Returns true if it deleted files. */
+  async #deleteCursorFiles(): Promise<boolean> {
     const { config, data, log } = this.#parts;
-    const size = () => folderBytes(join(data.path, CURSOR_FOLDER)).catch(() => 0);
-    const before = await size();
-    if (before === 0) return 0;
+    const bytes = await folderBytes(join(data.path, CURSOR_FOLDER)).catch(() => 0);
+    if (bytes < reserveBytes(this.#sizeBytes) / 10) return false;
     const client = await connect({ ...ownLogin(config), database: config.database });
     await deleteCursorFiles(client).finally(() => close(client));
-    const freedBytes = Math.max(0, before - (await size()));
-    log.warn({ freed: formatBytes(freedBytes) }, "the disk is nearly full: deleted the files of open cursors");
-    return freedBytes;
+    log.warn({ size: formatBytes(bytes) }, "the disk is nearly full: deleted the files of open cursors");
+    return true;
   }
 
   async #release(missingBytes: number): Promise<void> {

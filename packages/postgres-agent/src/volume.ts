@@ -77,7 +77,7 @@ export function reserveBytes(volumeBytes: number): number {
   return Math.min(2 * GB, Math.max(64 * MB, volumeBytes / 10));
 }
 
-/** Returns the limit for one cursor file of DocumentDB. It is half of the reserve, so that the agent can delete the files before one fills the volume. */
+/** Returns the limit for one cursor file of DocumentDB. It is half of the reserve, so that a single query can't use that up. */
 export function cursorFileLimitMb(volumeBytes: number): number {
   return Math.floor(reserveBytes(volumeBytes) / 2 / MB);
 }
