@@ -121,7 +121,7 @@ describe("holdfast apply", { timeout: EXISTING === undefined ? 300_000 : 900_000
     expect(problems.filter(({ severity }) => severity === "error")).toEqual([
       expect.objectContaining({
         code: "site-connections",
-        message: expect.stringContaining("seattle: it can't connect to the Kubernetes API at portland") as string,
+        message: expect.stringContaining("seattle: pods can't connect to the Kubernetes API at portland") as string,
       }),
     ]);
     expect(cut.exitCode).toBe(1);

@@ -33,7 +33,7 @@ it.each([
     "certificate-name",
     "its certificate isn't valid for db.example, only for a.example, 10.0.0.1",
   ],
-  [new ClusterError("refused", "Unauthorized"), "login", "its login is refused: Unauthorized"],
+  [new ClusterError("refused", "Unauthorized"), "login", "the login was refused: Unauthorized"],
   [new ClusterError("unreachable", "get: x", { cause: { code: "ECONNREFUSED" } }), "closed", "connection refused"],
 ])("puts %o in words", (error, kind, text) => {
   expect(contactProblemOf(error, "db.example")).toEqual({ kind, text });

@@ -24,7 +24,7 @@ sites:
       # Public addresses: HTTP for users, and this site's DNS server.
       ingress: 192.0.2.10
       dns: 192.0.2.10
-      # Addresses for the other sites and the witness, usually reached through a VPN.
+      # Addresses that the other sites and the witness connect to, usually reached through a VPN.
       peering: { ingress: 10.10.0.10:80, kubernetesApi: 10.10.0.11:6443, dataHost: 10.10.0.12 }
   - name: south
     location: { dataCentre: south-1, region: south, country: US }

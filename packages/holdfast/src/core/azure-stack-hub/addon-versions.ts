@@ -10,7 +10,7 @@ const KURED: Readonly<Record<string, string>> = {
   "1.35": "1.23.0",
 };
 
-/** Azure/aks-engine-azurestack@ff9dfe9 docs/topics/azure-stack.md; up to 1.25 it is OLDEST_CSI_DRIVER. */
+/** Azure/aks-engine-azurestack@ff9dfe9 docs/topics/azure-stack.md; Kubernetes 1.25 and earlier use OLDEST_CSI_DRIVER. */
 const AZURE_DISK_CSI_DRIVER: Readonly<Record<string, string>> = {
   "1.26": "1.26.5",
   "1.27": "1.28.3",

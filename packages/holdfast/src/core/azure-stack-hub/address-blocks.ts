@@ -8,7 +8,7 @@ export interface AddressBlock {
   readonly last: number;
 }
 
-/** For ranges from a valid fleet file, so parsing can't fail. */
+/** Converts a CIDR range to a block. The range must come from a parsed fleet, so it is valid. */
 export function blockOf(range: string): AddressBlock {
   const { first, prefix } = parseIpv4Range(range) ?? { first: NaN, prefix: 32 };
   return { first, last: first + sizeOf(prefix) - 1 };

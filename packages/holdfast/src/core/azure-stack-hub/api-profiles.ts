@@ -19,8 +19,8 @@ export type HubResourceType =
 type Provider = "Microsoft.Authorization" | "Microsoft.Compute" | "Microsoft.KeyVault" | "Microsoft.Network";
 
 /**
- * azure-rest-api-specs profile/2020-09-01-hybrid.json, and azure-stack-docs azure-stack-profiles-azure-resource-manager-versions.md
- * (12/2021) for the older one.
+ * API versions by profile. Sources: azure-rest-api-specs profile/2020-09-01-hybrid.json, and azure-stack-docs
+ * azure-stack-profiles-azure-resource-manager-versions.md (12/2021) for the older one.
  */
 const versions: Readonly<Record<ApiProfile, Readonly<Record<Provider, string>>>> = {
   "2020-09-01-hybrid": {

@@ -25,7 +25,7 @@ export function engineReleaseOf(version: string): EngineRelease | undefined {
   return isNewer ? { ...before, version, assumedFrom: before.version } : undefined;
 }
 
-/** Undefined if the release is newer than the table, and may support the version. */
+/** Returns whether the release can deploy this Kubernetes version; undefined if the release is too new for the table to say. */
 export function deploysKubernetes(release: EngineRelease, kubernetesVersion: string): boolean | undefined {
   if (release.kubernetesVersions.includes(kubernetesVersion)) return true;
   return release.assumedFrom === undefined ? false : undefined;

@@ -11,7 +11,6 @@ export function networkPolicyProblem(policy: NonNullable<Cluster["networkPolicy"
 
 const PROBLEMS: Readonly<Record<NonNullable<Cluster["networkPolicy"]>, string | undefined>> = {
   azure: undefined,
-  calico:
-    "Kubernetes rejects its resource definitions since 1.22, and its images aren't in the base image, so pods get no network",
+  calico: "Kubernetes 1.22 and later reject its CRDs, and its images aren't in the base image, so pods get no network",
   antrea: "its image isn't in the base image, and is no longer in the registry that AKS Engine uses",
 };

@@ -24,8 +24,9 @@ const HELPER_DISK_GIB = 30;
 const ARBITER_DISK_GIB = 1;
 
 /**
- * Returns the quotas that the clusters of a subscription need, including the extra worker during an upgrade (one for all, of the largest size,
- * because clusters are upgraded one at a time). Excludes pipeline agents on the Hub and unknown VM sizes, which aren't in the file.
+ * Returns the quotas that the clusters of a subscription need, including the extra worker during an upgrade (only one,
+ * of the largest size, because clusters are upgraded one at a time). Excludes pipeline agents on the Hub and unknown VM
+ * sizes, which aren't in the file.
  */
 export function quotaDemand(
   fleet: Pick<Fleet, "application" | "stores" | "traffic" | "links">,

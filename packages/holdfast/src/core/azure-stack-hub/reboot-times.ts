@@ -1,6 +1,6 @@
 import type { MaintenanceWindow, Weekday } from "../spec/index.ts";
 
-/** Times at which kured may start a reboot: one time span on some days of the week, because its flags support no more. */
+/** Times at which kured may start a reboot: one time span on some days of the week, which is all that its flags can express. */
 export interface RebootTimes {
   readonly days: readonly Weekday[];
   /** Minutes after midnight. If `endMinute` is smaller, the span ends on the next day. */
@@ -15,13 +15,14 @@ export type WindowUse = "all" | "part" | "none";
 
 const WEEK: readonly Weekday[] = ["mo", "tu", "we", "th", "fr", "sa", "su"];
 const DAY = 24 * 60;
-/** Time for draining and rebooting a node: no reboot starts so late that it exceeds the window. */
+/** Time for draining and rebooting a node: the last reboot starts this long before the window ends. */
 const LAST_START_MINUTES = 30;
 
 /**
- * Returns the times with the most minutes per week within the windows of a site: hours that several windows share, on all their days. kured checks
- * days and hours separately, so a span over midnight would also be open on the wrong night. Such windows are cut at midnight, unless they are open
- * every night. Missing a reboot is better than rebooting two sites at once.
+ * Returns the schedule that gives kured the most minutes per week inside a site's windows. Hours that several windows
+ * share apply on all their days. kured checks days and hours separately, so a span over midnight would also be open on
+ * the wrong night. Such windows are cut at midnight, unless they are open every night. Missing a reboot is better than
+ * rebooting two sites at once.
  */
 export function rebootTimes(windows: readonly MaintenanceWindow[]): RebootTimes | undefined {
   const spans = windows.flatMap(spansOf);

@@ -11,7 +11,7 @@ export interface VmSize {
   readonly minHubVersion?: "2102";
 }
 
-/** Resource Manager ignores the case of names. Undefined if the Hub doesn't have this size. */
+/** Looks up a size case-insensitively, like Resource Manager. Undefined if the Hub doesn't have this size. */
 export function vmSizeOf(name: string): VmSize | undefined {
   return byName.get(name.toLowerCase());
 }

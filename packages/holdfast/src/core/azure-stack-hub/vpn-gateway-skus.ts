@@ -1,12 +1,12 @@
 import type { VpnGatewaySku } from "../spec/index.ts";
 
-/** A VPN gateway size. To change it, the gateway must be deleted and created again. */
+/** A VPN gateway size. To change it, the gateway must be deleted and recreated. */
 interface VpnGatewayCapacity {
   /** Throughput per connection. */
   readonly mbps: number;
   /** Maximum number of connections for all gateways of a Hub; `undefined` if the size isn't available. */
   readonly connectionsPerHub: number | undefined;
-  /** The same on a Hub with VPN Fast Path enabled. */
+  /** Maximum number of connections on a Hub with VPN Fast Path enabled. */
   readonly connectionsPerHubWithFastPath: number;
   readonly needsFastPath: boolean;
   readonly bgp: boolean;
@@ -24,7 +24,7 @@ export const vpnGatewaySkus: Readonly<Record<VpnGatewaySku, VpnGatewayCapacity>>
   VpnGw3: fastPath({ mbps: 1_250, connectionsPerHubWithFastPath: 4 }),
 };
 
-/** The basic size has neither BGP nor policies. */
+/** Describes a size that doesn't need Fast Path. Only Basic lacks BGP and custom policies. */
 function anywhere(
   capacity: Pick<VpnGatewayCapacity, "mbps" | "bgp" | "connectionsPerHubWithFastPath"> & { connectionsPerHub: number },
 ): VpnGatewayCapacity {

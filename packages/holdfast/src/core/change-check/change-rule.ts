@@ -8,9 +8,9 @@ export interface FleetChange {
 }
 
 /**
- * A rule about a change instead of a design: both files may be valid, but the change may be impossible without rebuilding something. error:
- * impossible in place · warning: possible, but with a cost that the file doesn't show. IDs begin with `change-`; files in `rules/` are grouped by
- * topic.
+ * A rule about the change from one fleet file to the next. Both files may be valid even if the change requires a
+ * rebuild. An error means that the change can't be made in place. A warning means that it can, but at a cost that the
+ * file doesn't show. IDs begin with `change-`; files in `rules/` are grouped by topic.
  */
 export interface ChangeRule extends RuleText {
   check(change: FleetChange): Iterable<ChangeViolation>;
@@ -26,6 +26,6 @@ export interface ChangeViolation {
   readonly message: string;
   /** What to do instead. */
   readonly hint: string;
-  /** Set if it is less severe than the rule. */
+  /** Overrides the rule's severity. */
   readonly severity?: Finding["severity"];
 }

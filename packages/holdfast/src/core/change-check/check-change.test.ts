@@ -194,7 +194,7 @@ const cases: readonly ChangeCase[] = [
       ["      serviceRange: 10.120.0.0/16\n", "      serviceRange: 10.120.0.0/16\n      podRange: 10.110.0.0/16\n"],
     ],
     findings: ["error change-network sites[0].network.podRange"],
-    says: "the pod range of seattle can't change from the default of AKS Engine",
+    says: "the pod range of seattle can't change from AKS Engine's default",
   },
   {
     what: "another VPN gateway (R65)",
@@ -251,7 +251,7 @@ const cases: readonly ChangeCase[] = [
     example: hub,
     edits: [["    database: ratingsdb\n", "    database: stars\n    replicaSet: rs1\n"]],
     findings: ["error change-store-identity stores[0].database", "error change-store-identity stores[0].replicaSet"],
-    says: "ratings-mongodb would be empty: its data is in database ratingsdb, not in stars",
+    says: "ratings-mongodb would be empty: its data belongs to database ratingsdb, not stars",
   },
   {
     what: "a store's name (R74, R82)",

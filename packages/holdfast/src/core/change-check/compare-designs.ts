@@ -32,7 +32,7 @@ export interface CapabilityChange {
   };
 }
 
-/** Undefined if unknown, or if there is no such item. */
+/** A value before and after the change. Either is undefined if it is unknown or the item doesn't exist. */
 export interface Before<T> {
   readonly before?: T;
   readonly after?: T;

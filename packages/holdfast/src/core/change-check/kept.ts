@@ -1,7 +1,7 @@
 import type { FleetChange, Path } from "./change-rule.ts";
 import type { Cluster, Fleet, MongodbStore, PostgresqlStore, Site, Store } from "../spec/index.ts";
 
-/** Returns items that are in both files, matched by name, with their path in each. */
+/** An item that is in both files, matched by name, with its path in each. */
 export interface Kept<T> {
   readonly before: T;
   readonly after: T;
@@ -25,7 +25,7 @@ export function keptMongodb(change: FleetChange): Kept<MongodbStore>[] {
   return keptStores(change).filter(isMongodb);
 }
 
-/** Clusters that AKS Engine built on a Hub and that remain. Limits of other clusters are unknown. */
+/** An AKS Engine cluster that is in both files. The limits of other clusters are unknown. */
 export interface KeptEngineCluster extends Kept<Cluster> {
   readonly site: string;
 }

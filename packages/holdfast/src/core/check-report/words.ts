@@ -21,7 +21,7 @@ export function isForUsers(capability: Capability): boolean {
   return capability === "serve-reads" || capability === "serve-writes";
 }
 
-/** An empty cut set: never available, even if everything works. */
+/** True if there is an empty cut set, which means that the capability is unavailable even without a failure. */
 export function isNever(cutSets: readonly (readonly string[])[]): boolean {
   return cutSets.some((set) => set.length === 0);
 }
@@ -46,7 +46,7 @@ export const faultNames: Readonly<Record<FaultKind, string>> = {
   "restore-from-backup": "restored from backup",
 };
 
-/** Less than a second a year: no model is that precise. */
+/** Six decimals are less than a second a year, which is more precise than the model. */
 const DECIMALS_MAX = 6;
 
 /** Formats 0.999973 as `99.9973 %`, with two significant digits of the difference to 100. Never rounds to 100. */

@@ -7,7 +7,7 @@ import { clusterChecks } from "./registry.ts";
 
 export interface ClusterFinding extends Finding {
   readonly site: string;
-  /** The finding points to a line of the fleet file, or to the site if none is related. */
+  /** True if the finding points to a specific setting in the fleet file, false if it only points to the site. */
   readonly isAboutFile: boolean;
 }
 

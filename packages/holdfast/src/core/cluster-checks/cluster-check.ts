@@ -11,7 +11,7 @@ export interface ClusterCheck extends Pick<RuleText, "id" | "severity" | "asks" 
 
 export interface ObservedCluster {
   readonly member: Member;
-  /** The command to address the cluster: `kubectl --context seattle`. */
+  /** The kubectl command for this cluster, for example `kubectl --context seattle`. */
   readonly kubectl: string;
   /** Desired objects at this site. */
   readonly manifests: readonly Manifest[];

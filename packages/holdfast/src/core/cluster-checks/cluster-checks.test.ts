@@ -285,7 +285,7 @@ const cases: readonly Case[] = [
     what: "a certificate without the address",
     cluster: contact("kubernetes-api", "certificate-name", "its certificate is for 10.20.0.1"),
     findings: [
-      "error site-connections: it can't connect to the Kubernetes API at portland (10.20.0.10:443): its certificate is for 10.20.0.1",
+      "error site-connections: pods can't connect to the Kubernetes API at portland (10.20.0.10:443): its certificate is for 10.20.0.1",
     ],
   },
   {
@@ -299,7 +299,7 @@ const cases: readonly Case[] = [
     cluster: contact("database", "closed", "connection refused"),
     others: [objects({ pods: [fleetPod] })],
     findings: [
-      "error site-connections: it can't connect to the database at portland (10.20.0.10:443): connection refused",
+      "error site-connections: pods can't connect to the database at portland (10.20.0.10:443): connection refused",
     ],
   },
   {

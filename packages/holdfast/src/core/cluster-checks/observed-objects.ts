@@ -16,7 +16,7 @@ export interface ObservedObjects {
   /** Address pools of Cilium. */
   readonly ciliumPools?: readonly CiliumPool[];
   readonly secrets?: readonly Pick<Manifest, "metadata">[];
-  /** Databases there whose certificate is due for renewal, as reported by the controller. */
+  /** Databases at this site whose certificate is due for renewal, as reported by the controller. */
   readonly certificates?: readonly { readonly store: string; readonly daysLeft: number }[];
 }
 

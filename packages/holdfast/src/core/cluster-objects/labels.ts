@@ -14,7 +14,7 @@ export const JOBS_LABEL = "holdfast.dev/jobs-of";
 export const MIGRATION_LABEL = "holdfast.dev/migration-of";
 /** Names a migration's store. The migration runs at the site of that store's primary. */
 export const STORE_ANNOTATION = "holdfast.dev/store";
-/** Labels runs of cron jobs that only the site of this store's primary may start. They are created suspended. */
+/** Labels cron job runs that may start only at the site of this store's primary. They are created suspended. */
 export const FOLLOWS_PRIMARY_LABEL = "holdfast.dev/follows-primary-of";
 
 type Labels = Readonly<Record<string, string>>;

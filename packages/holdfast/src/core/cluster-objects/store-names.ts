@@ -2,7 +2,7 @@ export const POSTGRESQL_PORT = 5432;
 export const AGENT_PORT = 8432;
 export const MONGODB_PORT = 27017;
 
-/** Names of a store's Services, also documented in fleet.ts. */
+/** Names of a store's Services, also documented in spec/stores.ts. */
 export const serviceNames = (store: string) => ({
   /** Points to the primary, at any site. The controller manages its EndpointSlice. */
   readWrite: `${store}-rw`,

@@ -84,7 +84,7 @@ export function contactTargets(
     });
 }
 
-/** True if a site sends its backups there. They go to the first target that is another site. */
+/** True if `self` sends the store's backups to `target`. Backups go to the first target that is another site. */
 function keepsFor(
   { stores }: Fleet,
   name: string,
@@ -125,7 +125,7 @@ export function contactProblemOf(error: unknown, host: string): ContactProblem {
     case "timeout":
       return { kind, text: "no answer" };
     case "login":
-      return { kind, text: `its login is refused: ${message}` };
+      return { kind, text: `the login was refused: ${message}` };
     default:
       return { kind: "other", text: code === "EPROTO" ? "it doesn't speak TLS" : message };
   }

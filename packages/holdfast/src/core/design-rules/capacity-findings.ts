@@ -8,7 +8,7 @@ export function* shortageViolations(capacity: readonly CapacityAnalysis[], when:
   for (const shortage of capacity.flatMap(({ shortages }) => shortages)) {
     const key = formatPath(shortage.path);
     const group = groups.get(key) ?? new Map<string, Shortage>();
-    // Uses the largest value of each resource. Values differ only if several sites share a place, as replicas do.
+    // Keep the largest demand per resource. Demands differ only if several sites report the same path, such as the replica settings.
     const before = group.get(shortage.resource);
     if (before === undefined || before.needed < shortage.needed) group.set(shortage.resource, shortage);
     groups.set(key, group);

@@ -31,7 +31,7 @@ export function egressNeeds(fleet: Fleet, place: Member): readonly EgressNeed[] 
       ? [
           {
             purpose: "images",
-            what: "Azure's registry, which sends image layers from its storage,",
+            what: "downloading image layers from Azure Container Registry",
             // https://learn.microsoft.com/azure/container-registry/container-registry-firewall-access-rules
             to: { host: "*.blob.core.windows.net", port: 443 },
             severity: "error",
@@ -111,7 +111,7 @@ function operationNeeds({ monitoring, maintenance }: Fleet, { platform }: Member
  */
 const TELEMETRY: EgressNeed = warned(
   "monitoring",
-  "the collector of logs and metrics",
+  "the log and metrics collector",
   ["monitoring", "kind"],
   "*.in.applicationinsights.azure.com",
 );
@@ -159,20 +159,21 @@ function agentNeeds({ delivery, access }: Fleet, { name, platform }: Member): Eg
 }
 
 /**
- * Connections of a running agent; updating it is up to its owner. https://learn.microsoft.com/azure/devops/pipelines/agents/linux-agent (I'm
- * running a firewall) and https://docs.github.com/actions/reference/runners/self-hosted-runners (essential operations)
+ * Hosts that a running agent connects to, excluding those for agent updates.
+ * https://learn.microsoft.com/azure/devops/pipelines/agents/linux-agent (I'm running a firewall) and
+ * https://docs.github.com/actions/reference/runners/self-hosted-runners (essential operations)
  */
 const SERVICE_HOSTS: Readonly<Partial<Record<Fleet["delivery"]["kind"], readonly string[]>>> = {
   "azure-pipelines": ["dev.azure.com", "*.dev.azure.com"],
   "github-actions": ["github.com", "api.github.com", "*.actions.githubusercontent.com"],
 };
 
-/** A host name or an address. */
+/** Returns the host of a Key Vault, given its name or its address. */
 function vaultHost(vault: string): string {
   return vault.includes(".") ? vault : `${vault}.vault.azure.net`;
 }
 
-/** Running services continue without it, so a missing connection is noticed late. */
+/** Returns a need with severity `warning`: running services keep working if this connection is blocked. */
 function warned(purpose: Purpose, what: string, from: Path, url?: string): EgressNeed {
   return { purpose, what, severity: "warning", from, ...(url === undefined ? {} : { to: endpointOfUrl(url) }) };
 }

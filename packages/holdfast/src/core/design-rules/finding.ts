@@ -11,6 +11,6 @@ export interface Finding {
   readonly path: string;
   readonly at: SourcePosition;
   readonly related: readonly { readonly message: string; readonly at: SourcePosition }[];
-  /** Accepted temporarily by the file itself: reported, but not counted in the exit code. */
+  /** Set if the fleet file suppresses the finding. It is still reported, but doesn't affect the exit code. */
   readonly suppressed?: { readonly reason: string; readonly until: string };
 }

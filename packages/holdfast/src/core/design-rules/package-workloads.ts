@@ -10,7 +10,7 @@ export type Container = PodSpec["containers"][number];
 export interface PackageWorkload {
   /** Place of the package in the fleet file. The workload itself is in another file. */
   readonly path: Path;
-  /** `the Deployment search of elastic` */
+  /** Name for messages, for example `the Deployment search of elastic`. */
   readonly title: string;
   readonly pod: PodSpec;
   /** The minimum number of replicas, including an autoscaler's. Undefined for kinds without replicas, such as a DaemonSet or a Job. */

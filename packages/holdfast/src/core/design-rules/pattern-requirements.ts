@@ -4,7 +4,7 @@ export type How = "rule" | "artifact" | "run" | "doc";
 export interface Requirement {
   readonly id: string;
   readonly text: string;
-  /** The first is the main one. */
+  /** Ways to verify the requirement, the main one first. */
   readonly how: readonly How[];
 }
 
@@ -58,7 +58,7 @@ const table: readonly (readonly [id: string, text: string, how: string])[] = [
   ["R23", "Load balancer for the Nginx ingress controller", "artifact, rule"],
   ["R24", "Container Registry stores private images and Helm charts", "artifact"],
   ["R25", "AKS Engine authenticates to the registry with an Azure AD identity", "artifact, rule"],
-  ["R26", "The registry is exchangeable (Docker Hub or another)", "rule, artifact"],
+  ["R26", "The registry can be replaced (Docker Hub or another)", "rule, artifact"],
   ["R27", "Source control: Azure Repos, GitHub or another Git repository", "rule, doc"],
   [
     "R28",
@@ -70,10 +70,10 @@ const table: readonly (readonly [id: string, text: string, how: string])[] = [
     "Azure Monitor collects metrics from controllers, nodes, containers, plus container and master node logs",
     "artifact",
   ],
-  ["R30", "Alerts and dashboards are set up; the data serves root-cause analysis", "artifact"],
+  ["R30", "Alerts and dashboards are set up; the data is used for root-cause analysis", "artifact"],
   [
     "R31",
-    "Traffic Manager (DNS-based) spreads traffic over Hub deployments and gives HA and responsiveness",
+    "Traffic Manager (DNS-based) spreads traffic over Hub deployments for HA and fast responses",
     "artifact, run",
   ],
   ["R32", "With Traffic Manager the application endpoints must be reachable from outside", "rule"],
@@ -96,7 +96,7 @@ const table: readonly (readonly [id: string, text: string, how: string])[] = [
     "doc, rule",
   ],
   ["R43", "Master (control-plane) and worker nodes run as VMs with their own size choices", "artifact, rule"],
-  ["R44", "VM sizes fit the workload; over-large VMs cost money, consumption is billed", "rule"],
+  ["R44", "VM sizes fit the workload; oversized VMs cost money, because consumption is billed", "rule"],
   [
     "R45",
     "Scaling decisions use performance data from Container Insights (Azure Monitor and Log Analytics)",
@@ -110,7 +110,7 @@ const table: readonly (readonly [id: string, text: string, how: string])[] = [
     "Subscription plans and quotas cover compute, storage and other services, also when clusters scale out",
     "rule",
   ],
-  ["R50", "VM sizes follow the compute and memory need of the application", "rule"],
+  ["R50", "VM sizes match the compute and memory needs of the application", "rule"],
   ["R51", "Application layer: Horizontal Pod Autoscaler on metrics such as CPU", "artifact, run"],
   ["R52", "Alternative: vertical scaling by CPU and memory requests and limits per deployment", "artifact, rule"],
   ["R53", "Decide per site how the application is reached and whether it is exposed to the Internet", "rule"],
@@ -121,7 +121,7 @@ const table: readonly (readonly [id: string, text: string, how: string])[] = [
   ],
   ["R55", "Infrastructure layer lists the reachability of the portal and Resource Manager endpoints", "rule"],
   ["R56", "Public IP addresses on the Hub load balancer are limited to 5", "rule"],
-  ["R57", "So LoadBalancer services are limited to 5", "rule"],
+  ["R57", "LoadBalancer services are therefore limited to 5", "rule"],
   ["R58", "Expose services with ingress controllers instead", "rule, artifact"],
   ["R59", "A public IP does not mean Internet-reachable: it may be visible only on the intranet", "rule"],
   ["R60", "Egress is planned for image pulls (Docker Hub, ACR)", "rule, artifact"],
@@ -166,7 +166,7 @@ const table: readonly (readonly [id: string, text: string, how: string])[] = [
   ["R79", "Configuration is stored as infrastructure-as-code in Git", "artifact, rule"],
   [
     "R80",
-    "Settings do not synchronise by themselves: store and apply them from outside through a DevOps pipeline",
+    "Settings are not synchronised automatically: store and apply them from outside through a DevOps pipeline",
     "artifact, run",
   ],
   [
@@ -184,7 +184,7 @@ const table: readonly (readonly [id: string, text: string, how: string])[] = [
   ["R85", "Latency and network connectivity between Hubs is taken into account", "rule, run"],
   ["R86", "Availability of identities for services and permissions is taken into account", "rule"],
   ["R87", "One identity (one directory) may operate several independent Hubs", "rule"],
-  ["R88", "On the Hub the operator owns the whole BCDR process, in Azure part is automatic", "doc"],
+  ["R88", "On the Hub, the operator owns the whole BCDR process; in Azure, part of it is automatic", "doc"],
   ["R89", "BCDR covers infrastructure/configuration, application availability and application data", "rule, artifact"],
   [
     "R90",
@@ -193,7 +193,7 @@ const table: readonly (readonly [id: string, text: string, how: string])[] = [
   ],
   [
     "R91",
-    "The application owner is a Hub user limited by an offer; the offer's quotas hold the whole solution",
+    "The application owner is a Hub user limited by an offer; the offer's quotas must cover the whole solution",
     "rule",
   ],
   ["R92", "Application deployment is automated by infrastructure-as-code and pipelines", "artifact"],
@@ -218,7 +218,7 @@ const table: readonly (readonly [id: string, text: string, how: string])[] = [
   ["R99", "Never store backup data on the Hub that holds the application data", "rule"],
   ["R100", "The cluster is not a managed service; it has the availability of the underlying infrastructure", "doc"],
   ["R101", "Nodes are in availability sets over fault and update domains", "artifact, rule"],
-  ["R102", "A Hub hardware failure still gives some downtime for VMs on that host; the design expects it", "run, doc"],
+  ["R102", "A Hub hardware failure still causes some downtime for VMs on that host; the design expects it", "run, doc"],
   ["R103", "Production cluster and workload run on two or more clusters", "rule"],
   ["R104", "The clusters are in different locations or data centres", "rule"],
   ["R105", "Users are routed by cluster latency or geography (Traffic Manager or similar)", "artifact, rule, run"],
@@ -246,7 +246,7 @@ const table: readonly (readonly [id: string, text: string, how: string])[] = [
   ],
   [
     "R116",
-    "Hub permissions do not give access to cluster VMs or the Kubernetes API; such users can still do great harm",
+    "Hub permissions do not give access to cluster VMs or the Kubernetes API; such users can still cause serious damage",
     "rule, doc",
   ],
   ["R117", "The cluster does not use the Hub's identity provider by default", "doc, rule"],

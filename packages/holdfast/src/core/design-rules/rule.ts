@@ -11,18 +11,18 @@ export interface RuleText {
   readonly requirements: readonly string[];
   /** What the rule requires, in one sentence. */
   readonly asks: string;
-  /** What happens otherwise. */
+  /** What goes wrong if the rule is violated. */
   readonly why: string;
   readonly example?: RuleExample;
 }
 
-/** Lines of a fleet file, without indentation. A test replaces the fixed lines in an example by the broken ones. */
+/** Lines of a fleet file, without indentation. A test replaces the `fixed` lines in an example with the `broken` ones. */
 export interface RuleExample {
   readonly broken: string;
   readonly fixed: string;
 }
 
-/** A rule for good design. To add one, create `rules/<id>.ts` and add a line to registry.ts. */
+/** A design rule. To add one, create `rules/<id>.ts` and add a line to registry.ts. */
 export interface DesignRule extends RuleText {
   check(fleet: Fleet, context: RuleContext): Iterable<Violation>;
 }
@@ -41,7 +41,7 @@ export interface Violation {
   readonly message: string;
   /** How to fix it. */
   readonly hint: string;
-  /** Set if it is less severe than the rule. */
+  /** Overrides the rule's severity. */
   readonly severity?: Severity;
   readonly related?: readonly { readonly path: Path; readonly message: string }[];
 }

@@ -16,7 +16,7 @@ const suppressionUnused: RuleText = {
   severity: "advice",
   requirements: [],
   asks: "Every entry of `checks.suppress` suppresses a finding.",
-  why: "The finding has been fixed. An unused entry would hide the next finding of this rule.",
+  why: "An entry that remains after its finding is fixed would hide the next finding of that rule.",
 };
 
 /** These rules check the file's suppressions, so they run after all others. */

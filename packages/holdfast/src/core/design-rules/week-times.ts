@@ -3,7 +3,7 @@ import type { MaintenanceWindow, Weekday } from "../spec/index.ts";
 const DAYS: readonly Weekday[] = ["mo", "tu", "we", "th", "fr", "sa", "su"];
 const DAY_MINUTES = 24 * 60;
 const WEEK_MINUTES = 7 * DAY_MINUTES;
-/** All weeks of a year, to include those in which only one of two time zones has changed to or from summer time. */
+/** One instant in each week of a year, because time zones switch to and from summer time in different weeks. */
 const MOMENTS = Array.from({ length: 53 }, (_, week) => Date.UTC(2027, 0, 1 + week * 7, 12));
 
 export interface Span {
@@ -23,7 +23,7 @@ export function spansOf(window: MaintenanceWindow): readonly (readonly Span[])[]
   );
 }
 
-/** Wraps around at the end of the week. */
+/** Returns whether two spans overlap. Spans wrap around at the end of the week. */
 export function overlap(a: Span, b: Span): boolean {
   return modulo(b.start - a.start, WEEK_MINUTES) < a.minutes || modulo(a.start - b.start, WEEK_MINUTES) < b.minutes;
 }

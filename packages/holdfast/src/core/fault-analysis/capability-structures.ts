@@ -24,7 +24,10 @@ export interface FleetStructure {
   readonly fronts: readonly Place[];
 }
 
-/** Variables of the diagram in order: services first, then each place with its content and its links to earlier places. */
+/**
+ * Builds the model. The diagram's variables are ordered: services first, then each place with its components and its
+ * links to earlier places.
+ */
 export function fleetStructure(fleet: Fleet): FleetStructure {
   const parts = new Parts(fleet.assumptions);
   const names = addTrafficManager(parts, fleet);
@@ -117,7 +120,7 @@ function serveWrites(model: Model, writable: (store: StoreStructure, site: SiteN
   );
 }
 
-/** If the site of the primaries failed now, another could take over: with the data, a majority, users and a host name. */
+/** If the site of the primaries failed now, another could take over: it has the data and a majority, and DNS can send users to it. */
 function failOver(model: Model): Structure {
   const { stores, fronts } = model;
   const lost = stores[0]?.preferred ?? fronts[0]?.member.name;

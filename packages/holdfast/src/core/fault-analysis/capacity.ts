@@ -64,7 +64,7 @@ function judge(fleet: Fleet, site: Site, index: number, lost: "site" | "host"): 
   };
 }
 
-/** Requests of all components at their maximum and of the stores, at least the known peak. */
+/** Returns the requests of the stores and of all components at their maximum. CPU is raised to the known peak if that is higher. */
 function demandAt(fleet: Fleet, site: Site, lost: "site" | "host"): Room {
   const requests = requestsAt(fleet, site, "most");
   const stores = requestsAt({ ...fleet, application: { ...fleet.application, components: [] } }, site, "most");

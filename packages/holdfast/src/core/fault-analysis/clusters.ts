@@ -84,7 +84,7 @@ export function addCluster(
   };
 }
 
-/** Limited to the existing nodes. Too few nodes are a problem of capacity, not of availability. */
+/** Returns how many workers must be up, at most as many as exist. The capacity analysis reports clusters that are too small. */
 function workersNeeded(fleet: Fleet, site: Site, cluster: Cluster): number {
   const node = smallestWorker(cluster);
   const count = cluster.workerPools.reduce((sum, one) => sum + one.count, 0);

@@ -152,7 +152,7 @@ function* combinations(components: ReadonlyMap<number, number>, size: number): I
   yield* extend(0, []);
 }
 
-/** Each group fails through its gate, or through some of its machines. */
+/** A group loses all its machines if its gate fails. Otherwise its machines fail individually. */
 function cutsOfPool(
   { need, groups }: Pool,
   order: number,

@@ -24,7 +24,7 @@ export class DecisionDiagram {
   #size = 2;
   /** Hash table with open addressing. 0 means free, because no variable's node has the index of a constant. */
   #unique = new Int32Array(1 << 11);
-  /** Cache of operations. A newer result replaces an older one in the same slot, which only costs time. */
+  /** Cache of operations. A newer result replaces an older one in the same slot, so a collision only causes a recomputation. */
   #cacheKeys = new Float64Array(1 << 12).fill(-1);
   #cacheResults = new Int32Array(1 << 12);
 
@@ -71,9 +71,9 @@ export class DecisionDiagram {
   }
 
   /**
-   * Returns the probability that a function is false, and its derivative by the probability of each variable being false. The first is a sum of
-   * products of positive numbers, so even tiny results are precise. The second is the difference of both branches, weighted by the probability of
-   * reaching the node.
+   * Returns the probability that a function is false, and its derivative with respect to the probability of each
+   * variable being false. The first is a sum of products of positive numbers, so even tiny results are precise. The
+   * second is the difference of both branches, weighted by the probability of reaching the node.
    */
   failure(
     root: Node,

@@ -14,7 +14,7 @@ export interface PartFigures {
 export interface Failure {
   /** Probability that the structure fails. */
   readonly probability: number;
-  /** Derivative by the unavailability of each component; for identical components, of a single one. */
+  /** Derivative with respect to each component's unavailability. For identical components, it applies to a single instance. */
   readonly byPart: Float64Array;
 }
 
@@ -42,12 +42,13 @@ function orTooLarge<T>(build: () => T): T | undefined {
 }
 
 /**
- * Lower bound within a joint. The conditional probability of the second output would be undefined for an impossible state, but is needed for the
- * derivative. A product of three of these is still a valid number, and too small to affect sums.
+ * Minimum unavailability of a component in a joint. The conditional probability of the second output would be undefined
+ * for an impossible state, but is needed for the derivative. A product of three of these is still a valid number, and
+ * too small to affect sums.
  */
 const MIN_UNAVAILABILITY = 1e-100;
 
-/** Three conditions determine which outputs of a joint work: the first; the second if the first works; the second if it doesn't. */
+/** Three variables describe a joint with the outputs A and B: A, B given A, and B given not A. */
 interface JointVariables {
   readonly first: number;
   readonly derivatives: readonly [Float64Array, Float64Array, Float64Array];

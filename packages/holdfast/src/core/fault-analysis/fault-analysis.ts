@@ -13,7 +13,7 @@ export interface FaultAnalysis {
   readonly components: readonly FaultComponent[];
   /** One entry per capability, in the order of `capabilities`. */
   readonly capabilities: readonly CapabilityAnalysis[];
-  /** IDs of components whose failure alone stops writes until an operator acts, before the repair. */
+  /** IDs of components whose failure alone stops writes, but where an operator can restore writes before the repair. */
   readonly writesByHand: readonly string[];
   /** Remaining capacity after the failure of any one site, and any one host of a Hub. */
   readonly capacity: readonly CapacityAnalysis[];
@@ -46,7 +46,7 @@ export interface ComponentFigures {
   readonly mtbfMs: number;
   /** Mean time to repair (MTTR). */
   readonly mttrMs: number;
-  /** Fraction of time in which it doesn't work, 0 to 1. */
+  /** Fraction of time that it is down, 0 to 1. */
   readonly unavailability: number;
   /** Source: published, measured or assumed, or the place in the fleet file. */
   readonly source: string;
@@ -80,7 +80,7 @@ export interface Importance {
 
 export type LostPart =
   | { readonly kind: "site"; readonly site: SiteName }
-  /** The host of the Hub with the most nodes. */
+  /** The Hub's host that runs the most nodes. */
   | { readonly kind: "host"; readonly site: SiteName; readonly host: number };
 
 export interface CapacityAnalysis {

@@ -22,8 +22,8 @@ const SLA = "Microsoft's service level agreement for";
 const NOT_A_HUB = "which doesn't cover a Hub";
 
 /**
- * Default figures for a first check. A service level agreement is a promise with a penalty, not a measurement; an assumption is ours. Users can set
- * their own in `assumptions.figures`.
+ * Default figures for a first check. Published figures mostly come from service level agreements, and aren't
+ * measurements. Assumed figures are our own estimates. Users can set their own in `assumptions.figures`.
  */
 export const defaultFigures: readonly DefaultFigure[] = [
   published("data-centre", 99.982, 8 * HOUR, "Uptime Institute's Tier III, as commonly quoted: 1.6 hours a year"),
@@ -31,7 +31,7 @@ export const defaultFigures: readonly DefaultFigure[] = [
   assumed("hub", 99.95, 8 * HOUR, "a whole Hub is down for 4.4 hours a year"),
   assumed("site", 99.95, 8 * HOUR, "as for a Hub"),
   assumed("witness", 99.9, 8 * HOUR, "a small machine room or one zone of a cloud"),
-  assumed("host", 99.95, 15 * MINUTE, "the Hub starts its machines on another host within 15 minutes"),
+  assumed("host", 99.95, 15 * MINUTE, "the Hub restarts the VMs on another host within 15 minutes"),
   published("control-plane-node", 99.9, 15 * MINUTE, `${SLA} one Azure VM with premium disks, ${NOT_A_HUB}`),
   published("worker-node", 99.9, 15 * MINUTE, `${SLA} one Azure VM with premium disks, ${NOT_A_HUB}`),
   published(

@@ -33,7 +33,7 @@ export interface Places {
   reach(from: SiteName, to: SiteName): Structure;
 }
 
-/** `addStores` adds the content of each place, so that its variables are adjacent in the diagram. */
+/** Adds all places. Calls `addStores` right after each one, so that a place's variables are adjacent in the diagram. */
 export function addPlaces(parts: Parts, fleet: Fleet, addStores: (place: Place) => void): Places {
   const members = membersOf(fleet);
   const byName = new Map<SiteName, Place>();
@@ -75,7 +75,7 @@ export function addPlaces(parts: Parts, fleet: Fleet, addStores: (place: Place) 
 const LINK_WORDS: Readonly<Record<Link["kind"], string>> = {
   vpn: "VPN",
   public: "public connection",
-  direct: "line",
+  direct: "private line",
 };
 
 interface PlaceContext {

@@ -32,7 +32,7 @@ export function steeringTerms({ traffic }: Fleet): readonly RecoveryTerm[] {
 }
 
 function resolversForget({ ttlSeconds }: Fleet["traffic"]): RecoveryTerm {
-  return { name: "DNS answers expire in resolvers", ms: ttlSeconds * 1_000, from: "traffic.ttl" };
+  return { name: "cached DNS answers expire", ms: ttlSeconds * 1_000, from: "traffic.ttl" };
 }
 
 /** Time until a server at another site is primary and the application has connected to it. */
@@ -42,12 +42,12 @@ export function siteTakeoverTerms(fleet: Fleet, store: Store, at: string): reado
     : mongodbElection(store, at);
 }
 
-/** The site works, but its controller detects that its server can't write. */
+/** Steps of a failover when the site is up, but its controller detects that the database server can't write. */
 export function serverTakeoverTerms(fleet: Fleet, store: Store, at: string): readonly RecoveryTerm[] {
   if (store.engine === "mongodb") return mongodbElection(store, at);
   const { abdicateMs } = settingsOf(store);
   return [
-    { name: "the primary's site gives up", ms: abdicateMs, from: `${at}.lease.ttl: twice its value, at least 2 s` },
+    { name: "the primary's site steps down", ms: abdicateMs, from: `${at}.lease.ttl: twice its value, at least 2 s` },
     ...electionTerms(fleet),
   ];
 }
@@ -58,7 +58,7 @@ function electionTerms({ links }: Fleet): readonly RecoveryTerm[] {
     // Two round trips.
     { name: "two rounds of votes", ms: 4 * latencyMs, from: "links: 4 × the longest latency" },
     { name: "the standby is fenced and elected", ms: MEASURED.fenceAndElectMs, from: LAB },
-    { name: "it is promoted", ms: MEASURED.promoteMs, from: LAB },
+    { name: "the standby is promoted", ms: MEASURED.promoteMs, from: LAB },
     { name: "the application reconnects", ms: MEASURED.reconnectMs, from: LAB },
   ];
 }
@@ -66,7 +66,7 @@ function electionTerms({ links }: Fleet): readonly RecoveryTerm[] {
 function mongodbElection({ electionTimeoutMs }: MongodbStore, at: string): readonly RecoveryTerm[] {
   return [
     { name: "members detect the loss of the primary", ms: electionTimeoutMs, from: `${at}.electionTimeout` },
-    { name: "they elect a new one", ms: MONGODB_ELECTION_MS, from: "published: MongoDB's manual, median" },
+    { name: "members elect a new primary", ms: MONGODB_ELECTION_MS, from: "published: MongoDB's manual, median" },
     { name: "the application reconnects", ms: MEASURED.reconnectMs, from: LAB },
   ];
 }
@@ -78,7 +78,10 @@ export function heldUpTerms(store: Store, at: string): readonly RecoveryTerm[] {
   return [{ name: "commits wait for the failed standby", ms: graceMs, from: `${at}.lease: 2 × renew + fenceMargin` }];
 }
 
-/** There is a primary, but too few members acknowledge writes. Members without a vote don't count (rs.reconfig). */
+/**
+ * Manual step for a primary that gets too few acknowledgements: rs.reconfig removes the votes of the lost members, so
+ * they no longer count.
+ */
 export function votesTakenTerms(): readonly RecoveryTerm[] {
   return [
     {
@@ -89,7 +92,7 @@ export function votesTakenTerms(): readonly RecoveryTerm[] {
   ];
 }
 
-/** Time until users are sent from a site with stale data to that of the primary; undefined if only probes detect it. */
+/** Time until users are sent from a site with stale data to the primary's site; undefined if only probes detect it. */
 export function outOfStepTerms({ traffic }: Fleet, store: Store, at: string): readonly RecoveryTerm[] | undefined {
   if (store.engine !== "postgresql" || store.durability !== "replicated" || traffic.provider !== "holdfast-dns")
     return undefined;
@@ -113,12 +116,12 @@ export function restoreTerms({ storage }: Store, at: string): readonly RecoveryT
   const ms = Math.round((quantityBytes(storage.size) / ASSUMED.restoreBytesPerSecond) * 1_000);
   return [
     { name: "an operator decides to restore", ms: ASSUMED.decideMs, from: "assumed: 15 minutes" },
-    { name: "the backup is restored", ms, from: `${at}.storage.size, assumed: full, 100 MB a second` },
+    { name: "the backup is restored", ms, from: `${at}.storage.size, assumed: full volume at 100 MB/s` },
     { name: "the application starts", ms: ASSUMED.startMs, from: "assumed: 5 minutes" },
   ];
 }
 
-/** Undefined if the store has no backup. */
+/** Returns the data loss when restoring a backup; undefined if the store has no backup. */
 export function backupAgeTerms({ backups }: Fleet, { name, engine }: Store): readonly RecoveryTerm[] | undefined {
   const gaps = backups.flatMap((backup, index) => {
     const ms = backup.store === name ? longestGapMs(backup.schedule) : undefined;

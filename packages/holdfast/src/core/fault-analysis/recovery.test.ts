@@ -31,7 +31,7 @@ describe("the time until users are served again (R18, R83)", () => {
     expect(rto).toMatchObject({ totalMs: 2_800, objectiveMs: 5_000, met: true });
     expect(rto?.terms.map(({ name, ms, from }) => [name, ms, from])).toEqual([
       ["probes detect the failure", 1_800, "traffic.probe: fall × interval + timeout"],
-      ["DNS answers expire in resolvers", 1_000, "traffic.ttl"],
+      ["cached DNS answers expire", 1_000, "traffic.ttl"],
     ]);
     expect(rto?.meanwhile.map(({ ms, from }) => [ms, from])).toEqual([
       [1_000, "stores[0].lease.ttl"],
@@ -120,7 +120,7 @@ describe("the time until users are served again (R18, R83)", () => {
     expect(seattle).toMatchObject({ automatic: false, needs: "operator", rto: { totalMs: 912_400, met: true } });
     expect(seattle?.rto.terms.map(({ name, ms }) => [name, ms])).toEqual([
       ["members detect the loss of the primary", 10_000],
-      ["they elect a new one", 2_000],
+      ["members elect a new primary", 2_000],
       ["the application reconnects", 400],
       ["an operator removes the votes of the lost members", 900_000],
     ]);

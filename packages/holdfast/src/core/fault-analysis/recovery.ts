@@ -17,7 +17,10 @@ import type { StoreStructure } from "./stores.ts";
 import type { Structure } from "./structure.ts";
 import { all, ALWAYS, any, holds } from "./structure.ts";
 
-/** Maximum number of sites whose failures are all estimated. In larger fleets only sites with a primary are, because the others differ only in their names. */
+/**
+ * Up to this many sites, the failure of every site is estimated. In larger fleets, only sites with a primary are,
+ * because the results for the others would be the same.
+ */
 const SITES_MAX = 24;
 
 /**

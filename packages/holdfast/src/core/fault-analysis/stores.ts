@@ -32,7 +32,7 @@ export class Servers {
         const server = this.#parts.need({
           kind: "database",
           name,
-          label: `server ${here.length > 1 ? `${ordinal + 1} ` : ""}of ${store.name} at ${member.name}`,
+          label: `${here.length > 1 ? `server ${ordinal + 1}` : "the server"} of ${store.name} at ${member.name}`,
           path: ["stores", storeIndex, store.engine === "postgresql" ? "sites" : "members", index],
           site: member.name,
           within: whole,
@@ -48,7 +48,7 @@ export class Servers {
   }
 }
 
-/** Removes duplicates. */
+/** Returns the sites that run a server of the store. */
 export function serverSites(store: Store): ReadonlySet<SiteName> {
   return new Set(sitesWithServers(store));
 }
@@ -66,13 +66,14 @@ export interface StoreStructure {
   /** Whether the application at a site reaches a primary that acknowledges its writes. */
   writableFrom(site: SiteName): Structure;
   /**
-   * The same after an operator has removed the votes of lost members, if a primary exists but doesn't get enough acknowledgements. Same as
-   * `writableFrom` if that is impossible.
+   * Like `writableFrom`, but after an operator has removed the votes of lost members, if a primary exists but doesn't
+   * get enough acknowledgements. Same as `writableFrom` if that is impossible.
    */
   writableByHandFrom(site: SiteName): Structure;
   /**
-   * Whether the application at a site can read. `surely`: regardless of the server's previous role. Otherwise only if it wasn't primary, because a
-   * primary that loses its lease also refuses reads.
+   * Whether the application at a site can read. With `surely`, the result holds for any previous role of the server.
+   * Without it, the server is assumed to be a standby. The two differ because a primary that loses its lease also
+   * refuses reads.
    */
   readableAt(site: SiteName, surely: boolean): Structure;
   /** Whether another site would become primary after the loss of the preferred one. */

@@ -58,7 +58,7 @@ export function atLeast(count: number, of: readonly Structure[]): Structure {
 export const ALWAYS: Structure = { kind: "all", of: [] };
 export const NEVER: Structure = { kind: "any", of: [] };
 
-/** `working`: number of working components of each kind. */
+/** Evaluates the formula. `working` is the number of working instances of each component, by index. */
 export function holds(structure: Structure, working: readonly number[]): boolean {
   return evaluate(structure, working, new Map());
 }

@@ -14,14 +14,13 @@ export function writeMajority({ members }: MongodbStore): number {
   return Math.min(majorityOf(voting.length), voting.filter(({ role }) => role === "data").length);
 }
 
-/** Default of MongoDB 5 and later without a write concern: mongodb.com/docs/manual/reference/mongodb-defaults. */
+/** Returns the default write concern of MongoDB 5 and later: mongodb.com/docs/manual/reference/mongodb-defaults. */
 export function defaultWriteConcern({ members }: MongodbStore): "majority" | "one" {
   const voting = members.filter(({ votes }) => votes === 1);
   const arbiters = voting.filter(({ role }) => role === "arbiter").length;
   return arbiters > 0 && voting.length - arbiters <= majorityOf(voting.length) ? "one" : "majority";
 }
 
-/** More than half. */
 export function majorityOf(votes: number): number {
   return Math.floor(votes / 2) + 1;
 }

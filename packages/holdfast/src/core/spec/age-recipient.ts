@@ -5,8 +5,8 @@ const GENERATOR = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3];
 export const AGE_RECIPIENT = /^age1[02-9ac-hj-np-z]{58}$/;
 
 /**
- * Returns whether files can be encrypted for this age recipient. Otherwise, a typo would be noticed only after a cluster was built whose keys can't
- * be stored.
+ * Returns whether files can be encrypted for this age recipient. Without this check, a typo would go unnoticed until a
+ * cluster is built and its keys can't be stored.
  */
 export function isAgeRecipient(text: string): boolean {
   if (!AGE_RECIPIENT.test(text)) return false;

@@ -1,23 +1,14 @@
 import type { ComponentKind, Figure } from "./assumptions.ts";
-import type {
-  Component,
-  Exposure,
-  Fleet,
-  HostPort,
-  MongodbMember,
-  Probe,
-  SiteAddresses,
-  SiteName,
-  SimpleTrafficPolicy,
-  Store,
-  TrafficPolicy,
-} from "./fleet.ts";
-import type { Platform } from "./infrastructure.ts";
+import type { Component, Exposure, Probe } from "./application.ts";
+import type { Fleet, SiteAddresses, SiteName } from "./fleet.ts";
+import type { MongodbMember, Store } from "./stores.ts";
+import type { SimpleTrafficPolicy, TrafficPolicy } from "./traffic.ts";
+import type { HostPort, Platform } from "./infrastructure.ts";
 import { mongodbGateway } from "./mongodb-gateway.ts";
 import { POSTGRESQL_MAJOR } from "./postgresql-parameters.ts";
 import type { FleetFile } from "./schema/fleet-file.ts";
 
-/** Adds defaults that depend on other parts of the file, and converts names to those of a Fleet. */
+/** Adds defaults that depend on other parts of the file, and converts the file's keys to the fields of a Fleet. */
 export function assembleFleet(file: FleetFile): Fleet {
   const siteNames = file.sites.map((site) => site.name);
   const stores = file.stores.map(store);

@@ -19,7 +19,7 @@ export const componentKinds = {
   registry: "Container registry.",
   "identity-provider": "Identity provider for clusters and pipelines.",
   "certificate-issuer": "Certificate authority.",
-  "secrets-store": "Vault.",
+  "secrets-store": "Vault that stores secrets.",
   "pipeline-service": "Service that runs the pipelines.",
   repository: "Git repository.",
   "agent-pool": "Pool of pipeline agents.",

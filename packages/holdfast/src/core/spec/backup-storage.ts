@@ -1,4 +1,4 @@
-import type { PostgresqlStore } from "./fleet.ts";
+import type { PostgresqlStore } from "./stores.ts";
 import type { Backup } from "./operations.ts";
 import { quantityBytes } from "./units.ts";
 

@@ -1,6 +1,6 @@
 import type { Fleet, Site } from "./fleet.ts";
 
-/** A controller's information about a member. */
+/** The fields of a site or witness that controllers use. */
 export type ControlledMember = Pick<Site, "name" | "addresses">;
 
 /** The part of the fleet that controllers use. Everything else can change without updating them. */

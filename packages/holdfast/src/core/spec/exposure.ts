@@ -1,4 +1,5 @@
-import type { Component, Traffic } from "./fleet.ts";
+import type { Component } from "./application.ts";
+import type { Traffic } from "./traffic.ts";
 
 /** Returns all host names of the application, which DNS resolves and the certificate includes. */
 export function hostsOf({ host, otherHosts = [] }: Pick<Traffic, "host" | "otherHosts">): readonly string[] {

@@ -31,7 +31,7 @@ export interface AzureStackHub {
 /** `2020-09-01-hybrid`: Hub 2102 and later; `2019-03-01-hybrid`: 1904 to 2008. */
 export type ApiProfile = "2020-09-01-hybrid" | "2019-03-01-hybrid";
 
-/** The file never contains the secret itself. */
+/** A reference to a secret in Key Vault. The file never contains the secret itself. */
 export interface KeyVaultSecret {
   readonly vault: string;
   readonly name: string;
@@ -41,7 +41,7 @@ export interface AksEngine {
   /** Release of aks-engine-azurestack, for example `0.85.0`. Each release requires its own base image. */
   readonly version: string;
   readonly helperVmSize: string;
-  /** Source of packages. */
+  /** The Azure cloud that packages are downloaded from. */
   readonly dependencies: "public" | "china" | "german" | "usgovernment";
 }
 
@@ -115,7 +115,7 @@ export interface Proxy {
   readonly noProxy: readonly string[];
 }
 
-/** Quotas of the subscription. Undefined ones aren't checked. */
+/** Quotas of the subscription. `subscription-quotas` uses a Hub's defaults for undefined ones. */
 export interface Quotas {
   readonly virtualMachines?: number;
   readonly cores?: number;
@@ -126,4 +126,10 @@ export interface Quotas {
   readonly vpnGateways?: number;
   readonly vpnConnections?: number;
   readonly managedDiskGiB?: number;
+}
+
+export interface HostPort {
+  /** An IPv4 address or a DNS name. */
+  readonly host: string;
+  readonly port: number;
 }

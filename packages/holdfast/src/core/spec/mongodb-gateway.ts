@@ -1,4 +1,6 @@
-import type { Component, PostgresqlStore, Registry, Store } from "./fleet.ts";
+import type { Component } from "./application.ts";
+import type { Registry } from "./fleet.ts";
+import type { PostgresqlStore, Store } from "./stores.ts";
 import { ownImage } from "./own-images.ts";
 
 export const MONGODB_GATEWAY_PORT = 27017;

@@ -1,5 +1,5 @@
 import type { ControlledFleet } from "./controlled-fleet.ts";
-import type { MongodbMember, MongodbStore } from "./fleet.ts";
+import type { MongodbMember, MongodbStore } from "./stores.ts";
 import { membersOf } from "./members.ts";
 import type { SiteName } from "./site-name.ts";
 
@@ -10,7 +10,7 @@ export function mongodbMembersAt(store: MongodbStore, site: SiteName) {
   return { data: of("data"), arbiters: of("arbiter") };
 }
 
-/** A member's address for all sites and clients, `host:port`, because a replica set uses one name per member. */
+/** A member with its `host:port` address. All sites and clients use the same address, because a replica set has one name per member. */
 export interface PlacedMember extends MongodbMember {
   readonly host: string;
 }

@@ -91,7 +91,7 @@ export interface RoleAssignment {
 export interface Maintenance {
   /** Nodes install security updates automatically. */
   readonly unattendedUpgrades: boolean;
-  /** Reboots required by updates; `kured` drains and reboots one node at a time. */
+  /** How nodes are rebooted after updates; `kured` drains and reboots one node at a time. */
   readonly reboots: "kured" | "manual";
   readonly windows: readonly MaintenanceWindow[];
 }

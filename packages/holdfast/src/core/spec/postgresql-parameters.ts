@@ -15,7 +15,7 @@ const OWNED: readonly (readonly [names: string, reason: string])[] = [
   ],
   [
     "wal_level wal_keep_size max_wal_size min_wal_size max_slot_wal_keep_size idle_replication_slot_timeout",
-    "holdfast calculates it from the size of the volume, so that a standby can't fill the disk",
+    "holdfast derives it from the volume size, so that a standby can't fill the disk",
   ],
   [
     "sync_replication_slots synchronized_standby_slots max_wal_senders max_replication_slots wal_sender_timeout wal_receiver_ wal_retrieve_retry_interval",

@@ -1,4 +1,6 @@
-import type { Component, Fleet, PostgresqlStore, Store } from "./fleet.ts";
+import type { Component } from "./application.ts";
+import type { Fleet } from "./fleet.ts";
+import type { PostgresqlStore, Store } from "./stores.ts";
 
 /**
  * Returns the store whose primary determines where the component's migration and cron jobs run. Excludes MongoDB, because holdfast doesn't know its

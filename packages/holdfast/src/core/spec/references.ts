@@ -4,8 +4,8 @@ import { expandPattern, formatPath, valueAt } from "./document/index.ts";
 import { suggest } from "./suggest.ts";
 
 /**
- * Defined names, and references to them. Both are read from the plain data before other checks, so that a misspelt site and a misspelt key are
- * reported together.
+ * Checks that references match defined names. Reads the plain data instead of the parsed fleet, so that a misspelt site
+ * and a misspelt key are reported together.
  */
 type NameKind = "site" | "voter" | "store" | "component, package or store" | "group";
 

@@ -2,7 +2,7 @@ import { CronPattern } from "croner";
 
 const DAY_MINUTES = 24 * 60;
 const DAY_MS = DAY_MINUTES * 60_000;
-/** A cycle of dates repeats after four years. Twice that includes each gap between two runs. */
+/** Dates repeat every four years, so eight years include every gap between two runs. */
 const [FIRST_DAY, DAYS] = [Date.UTC(2028, 0, 1), 2 * (4 * 365 + 1)];
 
 export function isSchedule(text: string): boolean {
@@ -54,5 +54,8 @@ function longestStep(values: readonly number[]): number {
   return Math.max(0, ...values.slice(1).map((value, index) => value - (values[index] ?? value)));
 }
 
-/** Between scheduled backups, PostgreSQL stores archive their WAL continuously. An archive that lacks older commits is reported as behind (`TICKS.behind` in the agent's archiver.ts). */
+/**
+ * Between scheduled backups, PostgreSQL stores archive their WAL continuously. An archive that lags by more than this
+ * is reported as behind (`TICKS.behind` in the agent's archiver.ts).
+ */
 export const WAL_ARCHIVE_LAG_MS = 60_000;

@@ -94,7 +94,7 @@ export function maskSecrets(text: string): string {
   for (const { pattern } of secretShapes) {
     masked = masked.replace(pattern, (_match, before: unknown) => `${typeof before === "string" ? before : ""}***`);
   }
-  // Matches a line such as `DB_PASSWORD: something`, also in a flow map. `secret` is a key of the format and contains a name.
+  // Matches a line such as `DB_PASSWORD: something`, also in a flow map. The fleet file's own `secret` key is exempt, because its value is a name.
   return masked.replace(
     /\b([A-Za-z_][A-Za-z0-9_]{0,100})("?\s{0,10}:\s{1,10})("[^"]*"|'[^']*'|[^\s,}{[\]][^,}\n]*)/g,
     (match, name: string, colon: string) =>
@@ -109,7 +109,7 @@ export function findSecrets(document: SourceDocument): Problem[] {
   return [...inData, ...secretsInText(document).filter((problem) => !lines.has(problem.at?.line))];
 }
 
-/** Known secrets outside of values, at most one per line. */
+/** Finds known secret patterns in the raw text, at most one per line. */
 function secretsInText({ file, text }: SourceDocument): Problem[] {
   const found = new Map<number, Problem>();
   const starts = [0, ...[...text.matchAll(/\n/g)].map((match) => match.index + 1)];

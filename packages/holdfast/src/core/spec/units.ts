@@ -1,4 +1,4 @@
-/** Converts text with a unit to a number, whose variable names the unit. Returns undefined for invalid text. */
+/** Parsers for values with units. Each function's name gives the unit of its result. */
 
 const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 export const DURATION = /^(?:\d{1,9}(?:\.\d{1,3})?(?:ms|s|m|h|d)){1,5}$/;

@@ -11,7 +11,7 @@ export const changeControlPlaneCount: ChangeRule = {
   severity: "error",
   requirements: ["R43"],
   asks: "The number of control-plane nodes of a cluster doesn't change.",
-  why: "AKS Engine can only scale workers: the members of etcd are fixed when the cluster is deployed.",
+  why: "AKS Engine can only scale workers: the etcd members are fixed when the cluster is deployed.",
   *check(change) {
     for (const { site, before, after, beforePath, afterPath } of keptEngineClusters(change)) {
       const [had, has] = [before.controlPlane.count, after.controlPlane.count];
@@ -64,7 +64,7 @@ export const changeVmSize: ChangeRule = {
           path: [...afterPath, ...key, "vmSize"],
           before: [...beforePath, ...oldKey, "vmSize"],
           message: `changing ${site} from ${had.vmSize} to ${has.vmSize} requires \`aks-engine-azurestack upgrade\`, which rebuilds every VM, including the ${what} nodes`,
-          hint: "Plan 12 to 15 minutes per VM, and a quota for one more VM. Upgrade one site, and continue with the next when it is healthy.",
+          hint: "Plan 12 to 15 minutes per VM, and a quota for one more VM. Upgrade one site, and wait until it is healthy before you upgrade the next.",
         };
       }
     }

@@ -7,7 +7,7 @@ export const changeLease: ChangeRule = {
   id: "change-lease",
   severity: "error",
   requirements: ["R18", "R82"],
-  asks: "During a change of lease times, the primary stops before another site can take over.",
+  asks: "While new lease times are rolled out, the primary stops before another site can take over.",
   why: "Otherwise, a primary with the old file could still serve reads while a site with the new file takes over.",
   *check(change) {
     for (const { before, after, beforePath, afterPath } of keptPostgresql(change)) {
@@ -18,7 +18,7 @@ export const changeLease: ChangeRule = {
       const held = Math.max(heldBefore, heldAfter);
       if (held <= shortest) continue;
       const [holder, taker] = heldBefore > heldAfter ? ["old", "new"] : ["new", "old"];
-      // An intermediate step: the longer lease time, with a margin that stops its holder before a site with the shorter time takes over.
+      // An intermediate step: the longer lease time, with a margin that stops the primary before a site with the shorter time takes over.
       const between = `lease: { ttl: ${formatDuration(longest)}, fenceMargin: ${formatDuration(longest - shortest)} }`;
       yield {
         path: [...afterPath, "lease", "ttl"],

@@ -68,7 +68,7 @@ export const changeNetwork: ChangeRule = {
         yield {
           path: [...afterPath, "network", ...path],
           before: [...beforePath, "network", ...path],
-          message: `the ${what} of ${before.name} can't change from ${from ?? "the default of AKS Engine"} to ${to ?? "another value"}`,
+          message: `the ${what} of ${before.name} can't change from ${from ?? "AKS Engine's default"} to ${to ?? "another value"}`,
           hint,
         };
       }
@@ -81,7 +81,7 @@ export const changeVpnGateway: ChangeRule = {
   severity: "error",
   requirements: ["R65"],
   asks: "The SKU of a VPN gateway doesn't change.",
-  why: "Changing the SKU means deleting and creating the gateway. Meanwhile, all links of the site are down, and the gateway gets a new address.",
+  why: "Changing the SKU means deleting and recreating the gateway. All of the site's links are down until then, and the gateway gets a new address.",
   *check(change) {
     for (const { before, after, beforePath, afterPath } of keptSites(change)) {
       const [from, to] = [before.network.vpnGateway?.sku, after.network.vpnGateway?.sku];
@@ -89,7 +89,7 @@ export const changeVpnGateway: ChangeRule = {
       yield {
         path: [...afterPath, "network", "vpnGateway", "sku"],
         before: [...beforePath, "network", "vpnGateway", "sku"],
-        message: `the VPN gateway of ${before.name} must be deleted and created again to change from ${from} to ${to}`,
+        message: `the VPN gateway of ${before.name} must be deleted and recreated to change from ${from} to ${to}`,
         hint: "Drain the site, remove the gateway from the file and apply, add the new one and apply, then connect the links again.",
       };
     }

@@ -16,7 +16,7 @@ export const changePlatform: ChangeRule = {
   severity: "error",
   requirements: ["R111", "R140"],
   asks: "The Hub, identity provider, subscription and resource group of a site don't change.",
-  why: "They are fixed when the Hub or the cluster is deployed. With other values, a new cluster without data would be created.",
+  why: "They are fixed when the Hub or the cluster is deployed. Changing them would create a new, empty cluster.",
   *check(change) {
     for (const { before, after, beforePath, afterPath } of keptSites(change)) {
       const [from, to] = [before.platform, after.platform];

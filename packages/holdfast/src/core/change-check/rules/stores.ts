@@ -31,7 +31,7 @@ export const changeStoreIdentity: ChangeRule = {
         yield {
           path: [...afterPath, key],
           before: [...beforePath, key],
-          message: `${had.name} would be empty: its data is in ${key} ${from}, not in ${to}`,
+          message: `${had.name} would be empty: its data belongs to ${key} ${from}, not ${to}`,
           hint: "Add a new store, copy the data with the database's tools, then remove the old one.",
         };
       }
@@ -50,7 +50,7 @@ export const changeStoreIdentity: ChangeRule = {
   },
 };
 
-/** Name in the fleet file. */
+/** Returns the engine's name as written in the fleet file. */
 function engineOf(store: Store): string {
   return store.engine === "postgresql" && store.mongodbGateway !== undefined ? "documentdb" : store.engine;
 }
@@ -73,7 +73,7 @@ function* removedStores({ before, after }: FleetChange) {
           : `${renamed.name} would be empty, because the data is in ${store.name}`,
       hint:
         renamed === undefined
-          ? "Take a last backup first, and restore it somewhere to make sure that it works."
+          ? "Take a final backup first, and restore it somewhere to make sure that it works."
           : `Keep the name ${store.name}.`,
     };
   }
@@ -83,7 +83,7 @@ export const changeOnlyCopy: ChangeRule = {
   id: "change-only-copy",
   severity: "error",
   requirements: ["R74", "R97"],
-  asks: "Data can be copied to a new site from a site that remains.",
+  asks: "At least one site with a store's data remains, so that new sites can copy it.",
   why: "If all sites with the data are removed at once, there is nothing to copy from.",
   *check(change) {
     for (const { before, after, beforePath, afterPath } of keptStores(change)) {

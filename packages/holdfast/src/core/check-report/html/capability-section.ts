@@ -24,16 +24,15 @@ export function capabilitySection({ analysis, parsed: { fleet } }: CheckReport):
   return markup`<section id="availability">
     <h2>Availability, and what can cause an outage</h2>
     <p class="lead">
-      Predicted from the availability of each part, listed at the end of this page. A failed site includes all its parts,
-      and a failed data centre its sites. If any part of a combination works, there is no outage.
+      Predicted from the availability of each part, listed at the end of this page. When a site fails, all its parts fail. When a data centre fails, all its sites fail. A combination causes an outage only if all its parts fail.
     </p>
     <div class="table">
       <table>
         <thead>
           <tr>
-            <th>to</th>
-            <th>fails with one loss of</th>
-            <th>or with several</th>
+            <th>capability</th>
+            <th>single points of failure</th>
+            <th>combined failures</th>
             <th class="number">availability</th>
             <th class="number">downtime a year</th>
             <th>main causes</th>

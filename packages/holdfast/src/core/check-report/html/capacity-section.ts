@@ -9,7 +9,7 @@ export function capacitySection({ analysis: { capacity } }: CheckReport): Markup
   return markup`<section id="capacity">
     <h2>Capacity after a failure</h2>
     <p class="lead">
-      If a site fails, the others get its users. Components scale up to their maximum, within quotas, nodes and addresses.
+      If a site fails, the others take its traffic. Components scale up to their maximum, if quotas, nodes and addresses allow.
     </p>
     <div class="table">
       <table>

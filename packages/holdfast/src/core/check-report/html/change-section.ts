@@ -26,7 +26,7 @@ export function changeSection({ change }: CheckReport): Markup | undefined {
             <table>
               <thead>
                 <tr>
-                  <th>to</th>
+                  <th>capability</th>
                   <th class="number">availability before</th>
                   <th class="number">after</th>
                   <th class="number">downtime a year</th>
@@ -102,7 +102,7 @@ function trend(before: number | undefined, after: number | undefined): string {
 
 function difference(before: number | undefined, after: number | undefined): Content {
   if (before === undefined || after === undefined) return "—";
-  if (before === after) return "the same";
+  if (before === after) return "unchanged";
   return markup`<span class="${trend(before, after)}"
     >${formatSpan(Math.abs(after - before))} ${after < before ? "less" : "more"}</span
   >`;

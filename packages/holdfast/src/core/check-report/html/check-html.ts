@@ -51,7 +51,7 @@ function describeFleet({ parsed: { fleet } }: CheckReport): string {
 const legend: readonly (readonly [kind: Weakness, words: string])[] = [
   ["single", "single point of failure: if it fails, users can't read or can't write"],
   ["reserve", "if it fails, users aren't affected, but failover, deployment or restore is impossible"],
-  ["distributed", "a single service with many instances at its provider"],
+  ["distributed", "a single service, but its provider runs many instances"],
 ];
 
 function drawingSection({ parsed: { fleet }, analysis }: CheckReport): Markup {

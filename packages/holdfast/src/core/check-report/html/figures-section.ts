@@ -30,7 +30,7 @@ export function figuresSection({ analysis: { components } }: CheckReport): Marku
             <th>parts</th>
             <th class="number">fails every</th>
             <th class="number">repaired in</th>
-            <th class="number">down</th>
+            <th class="number">unavailability</th>
             <th>source</th>
           </tr>
         </thead>

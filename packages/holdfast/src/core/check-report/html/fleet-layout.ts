@@ -203,7 +203,10 @@ function usersLine(place: Placed<PlaceBox>, steering: Placed<PictureBox>): Place
   ];
 }
 
-/** Lines go down between the boxes of the upper row, each in a gap close to its target. Several lines in a gap are side by side. */
+/**
+ * Routes lines to the lower row through the gaps in the upper row, each through the gap closest to its target. Lines in
+ * the same gap run side by side.
+ */
 function dropsFor(below: readonly Placed<PlaceBox>[], upper: readonly Placed<PlaceBox>[]): number[] {
   const gaps = [
     ...upper.slice(1).map((right, index) => (rightOf(upper[index] ?? right) + right.x) / 2),
@@ -219,7 +222,7 @@ function dropsFor(below: readonly Placed<PlaceBox>[], upper: readonly Placed<Pla
   });
 }
 
-/** A grid, so that boxes in a column are aligned. */
+/** Places the shared services in a grid. */
 function placeShared(
   boxes: readonly PictureBox[],
   { middle, top, columns }: { readonly middle: number; readonly top: number; readonly columns: number },

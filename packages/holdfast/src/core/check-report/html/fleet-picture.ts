@@ -156,7 +156,7 @@ function platformRows(member: Member, weak: WeakPoints): PictureRow[] {
   if (member.role === "site")
     rows.push({
       icon: "ingress",
-      text: member.addresses.ingress?.host ?? "ingress without an address yet",
+      text: member.addresses.ingress?.host ?? "ingress (no address yet)",
       weakness: weak.ofSite(name, ["ingress", "dns-server"]),
     });
   return rows;

@@ -13,7 +13,7 @@ export function recoverySection({ analysis }: CheckReport): Markup | undefined {
   return markup`<section id="recovery">
     <h2>Effects of failures</h2>
     <p class="lead">
-      Each time is the sum of the listed steps, with their source. RTO: time until users can read and write again. RPO:
+      Each duration is the sum of the steps listed below it, and each step shows its source. RTO: time until users can read and write again. RPO:
       period of acknowledged writes that may be lost.
     </p>
     <div class="table">

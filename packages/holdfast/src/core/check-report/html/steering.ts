@@ -1,6 +1,6 @@
 import type { SimpleTrafficPolicy, TrafficPolicy } from "../../spec/index.ts";
 
-/** Describes which users each site gets. Sites without users are missing. */
+/** Describes which users each site gets. Omits sites that get no users. */
 export function usersOf(policy: TrafficPolicy): ReadonlyMap<string, string> {
   if (policy.kind !== "nested") return new Map(simple(policy));
   return new Map(

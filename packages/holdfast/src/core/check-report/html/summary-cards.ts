@@ -16,7 +16,7 @@ export function verdictOf(report: CheckReport): {
   return { mark: "✓", words: open.length === 0 ? "no findings" : "no errors", kind: "good" };
 }
 
-/** The most important values. */
+/** Shows the key results at the top of the page. */
 export function summaryCards(report: CheckReport): Markup {
   return markup`<section class="cards">
     ${availabilityCards(report)}${recoveryCard("Longest outage", "rto", report)}${recoveryCard("Maximum data loss", "rpo", report)}${findingsCard(report)}

@@ -6,7 +6,7 @@ import { markup } from "./markup.ts";
 import type { Markup } from "./markup.ts";
 import { reportPage } from "./report-page.ts";
 
-/** Shows no lines of the file, because they may contain the secret for which it was rejected. */
+/** Shows no lines of the file, because it may have been rejected for containing a secret. */
 export function unusableHtml({ file, problems }: UnusableFile): string {
   return reportPage({
     title: `${file}: can't be used`,

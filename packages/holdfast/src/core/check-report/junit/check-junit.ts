@@ -5,9 +5,10 @@ import { rulesOf } from "../rules-of-report.ts";
 import { escapeXml } from "./escape-xml.ts";
 
 /**
- * Writes JUnit XML for Azure Pipelines (PublishTestResults) and Jenkins: a suite per rule, a failed test case per error and warning, a skipped one
- * per suppressed finding, a passed one with text per advice, and a passed one for a rule without findings. Uses only features that all consumers
- * support, and no timestamps, so the output is reproducible.
+ * Writes JUnit XML for Azure Pipelines (PublishTestResults) and Jenkins: each rule is a suite, and each finding a test
+ * case. Errors and warnings fail, suppressed findings are skipped, and advice passes with its text as output. A rule
+ * without findings gets one passing case. Uses only features that all consumers support, and no timestamps, so the
+ * output is reproducible.
  */
 export function checkJunit(report: CheckReport): string {
   const suites = rulesOf(report).map(({ id, asks }) => ({

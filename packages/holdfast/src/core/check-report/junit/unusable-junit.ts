@@ -3,7 +3,7 @@ import { placeOf } from "../unusable.ts";
 import type { UnusableFile } from "../unusable.ts";
 import { escapeXml } from "./escape-xml.ts";
 
-/** Writes a suite with a failed test case per problem, so that a pipeline shows neither success nor an empty result. */
+/** Writes a suite with a failed test case per problem, so that the pipeline shows a failure instead of an empty result. */
 export function unusableJunit({ file, problems }: UnusableFile): string {
   const counts = `tests="${problems.length}" failures="${problems.length}" errors="0"`;
   const lines = [

@@ -6,8 +6,8 @@ import type { CheckReport } from "../check-report.ts";
 import { rulesOf } from "../rules-of-report.ts";
 
 /**
- * Writes SARIF 2.1.0 (OASIS standard) for code scanning in GitHub and Azure DevOps. `uriOf` returns the location of a file, relative to the
- * repository if possible, because GitHub shows no others.
+ * Writes SARIF 2.1.0 (OASIS standard) for code scanning in GitHub and Azure DevOps. `uriOf` returns the location of a
+ * file, relative to the repository if possible, because GitHub ignores other locations.
  */
 export function checkSarif(report: CheckReport, uriOf: (file: string) => string): string {
   const rules = rulesOf(report);

@@ -4,7 +4,7 @@ export const apiServerReady: ClusterCheck = {
   id: "api-server-ready",
   severity: "error",
   asks: "The API server's own readiness checks pass.",
-  why: "It stores this site's vote on which site may write. If it isn't ready, requests fail, and the fleet has one vote less.",
+  why: "The API server stores this site's vote for the primary. If it isn't ready, requests fail and the fleet loses a vote.",
   *judge({ failing, kubectl }) {
     if (failing.length === 0) return;
     yield {

@@ -1,6 +1,6 @@
 import type { ClusterCheck } from "../cluster-check.ts";
 
-/** Minor versions of Kubernetes 1. Older ones lack APIs that the manifests use. The range is what has been tested. */
+/** Kubernetes minor versions. Versions before `OLDEST_POSSIBLE` lack APIs that the manifests use. */
 const OLDEST_POSSIBLE = 27;
 const TESTED = { from: 29, to: 36 };
 

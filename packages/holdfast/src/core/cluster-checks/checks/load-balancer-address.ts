@@ -70,7 +70,7 @@ export function addressesOf({ status }: Service): readonly string[] {
   return (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, hostname }) => ip ?? hostname ?? []);
 }
 
-/** Undefined if neither MetalLB nor Cilium assigns addresses. */
+/** Returns the cluster's address pools, or undefined if neither MetalLB nor Cilium assigns addresses. */
 function poolsOf({ addressPools = [], ciliumPools = [], definitions }: ObservedObjects): string[] | undefined {
   const isInstalled = definitions?.some(({ spec }) => spec.group === "metallb.io") === true || ciliumPools.length > 0;
   if (!isInstalled) return undefined;

@@ -5,7 +5,7 @@ export const nodeReady: ClusterCheck = {
   id: "node-ready",
   severity: "warning",
   asks: "Every node is ready and has enough memory, disk space and process IDs.",
-  why: "Pods are evicted from such a node or can't start there, so the site has less capacity than expected.",
+  why: "Pods are evicted from an unhealthy node or can't start on it, so the site has less capacity than expected.",
   *judge({ objects, kubectl }) {
     for (const { metadata, status } of objects.nodes ?? []) {
       const conditions = status?.conditions ?? [];

@@ -6,13 +6,13 @@ export const roomForPods: ClusterCheck = {
   id: "room-for-pods",
   severity: "error",
   asks: "The nodes have enough capacity for the fleet's pods, even if a zone fails.",
-  why: "Pods without enough capacity can't start, which delays a deployment or failover.",
+  why: "Without enough capacity, pods can't be scheduled, which delays a deployment or failover.",
   *judge({ manifests, objects, kubectl }, fleet) {
     const { nodes, pods } = objects;
     if (nodes === undefined || pods === undefined || nodes.length === 0) return;
     const wanted = wantedPods(manifests);
     const rooms = freeRoom(nodes, pods, fleet.name);
-    const hint = `Add nodes, or lower the requests. To see what runs: ${kubectl} describe nodes | grep -A 8 'Allocated resources'`;
+    const hint = `Add nodes, or lower the requests. To see what is allocated: ${kubectl} describe nodes | grep -A 8 'Allocated resources'`;
     const homeless = firstWithoutRoom(wanted, rooms);
     if (homeless !== undefined) {
       const largest = rooms.toSorted((a, b) => b.memoryBytes - a.memoryBytes)[0];

@@ -8,7 +8,7 @@ export const siteClocks: ClusterCheck = {
   id: "site-clocks",
   severity: "warning",
   asks: "The clocks of all sites differ by a few seconds at most.",
-  why: "Failover doesn't depend on clocks. But if a clock is slow, its site rejects new certificates and logins of other sites. And logs can't be compared.",
+  why: "Failover doesn't depend on clocks. However, a site whose clock is behind rejects new certificates and logins from other sites, and its logs are hard to correlate.",
   *judge(cluster, _, others) {
     // Reports the clock that differs most from the others; with two sites, the later one in the file.
     const all = [...others, cluster];

@@ -5,7 +5,7 @@ import type { Contact, ContactProblem } from "../../contacts/index.ts";
 const PARTS: Readonly<Record<Contact["part"], string>> = {
   "kubernetes-api": "Kubernetes API",
   database: "database",
-  backups: "volume for backups",
+  backups: "backup service",
   ingress: "ingress",
 };
 
@@ -13,7 +13,7 @@ export const siteConnections: ClusterCheck = {
   id: "site-connections",
   severity: "error",
   asks: "Pods at each site can connect to the Kubernetes API, databases and ingress of the other sites, and the certificates match the addresses.",
-  why: "A site that can't reach the other API servers can't get a majority of votes. This is noticed only when another site fails, and writes stop.",
+  why: "A site that can't reach the other API servers can't get a majority of votes. The problem stays hidden until another site fails and writes stop.",
   *judge({ contacts, contactProblem, member, kubectl }, fleet, others) {
     if (contactProblem !== undefined) {
       yield {
@@ -33,7 +33,7 @@ export const siteConnections: ClusterCheck = {
       const index = fleet.sites.findIndex(({ name }) => name === to);
       const key = part === "kubernetes-api" ? "kubernetesApi" : part === "ingress" ? "ingress" : "dataHost";
       yield {
-        message: `it can't connect to the ${PARTS[part]} at ${to} (${address}): ${problem.text}`,
+        message: `pods can't connect to the ${PARTS[part]} at ${to} (${address}): ${problem.text}`,
         ...repair(contact, problem, member.name),
         path: [...(index < 0 ? ["witness"] : ["sites", index]), "addresses", "peering", key],
       };
@@ -63,7 +63,7 @@ function repair({ to, address, part }: Contact, { kind }: ContactProblem, from: 
         hint: `A server other than ${to}'s API server responds at ${address}: another cluster, or a proxy that terminates TLS. Correct the address, or configure the proxy to pass TLS through.`,
       };
     case "closed":
-      return { hint: `Check the address and port, and whether the service runs: holdfast status` };
+      return { hint: `Check the address and port, and whether the service is running: holdfast status` };
     case "name-not-found":
       return { hint: `Make sure that the DNS server of ${from}'s cluster resolves ${host}, or use an IP address.` };
     case "timeout":

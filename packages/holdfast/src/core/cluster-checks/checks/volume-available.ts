@@ -4,13 +4,13 @@ import { parseQuantity } from "../pod-placement.ts";
 import { classesFor, wantedClaims } from "../volume-claims.ts";
 import type { WantedClaim } from "../volume-claims.ts";
 
-/** Volumes of such a class are created by an administrator, not on demand. */
+/** Provisioner of storage classes whose volumes an administrator creates manually. */
 const STATIC = "kubernetes.io/no-provisioner";
 
 export const volumeAvailable: ClusterCheck = {
   id: "volume-available",
   severity: "error",
-  asks: "Where volumes aren't created on demand, each database and its backups have a free one that is large enough.",
+  asks: "If the storage class doesn't provision volumes dynamically, a free volume of sufficient size exists for each database and its backups.",
   why: "Without a volume, the pod is never scheduled, and `apply` can't complete.",
   *judge({ manifests, objects, kubectl }) {
     const { storageClasses, persistentVolumes } = objects;
@@ -33,7 +33,7 @@ export const volumeAvailable: ClusterCheck = {
         message: `${claim.store} can't start, because storage class ${claim.className} has no free PersistentVolume of ${claim.size}`,
         hint:
           released === undefined
-            ? `Create a PersistentVolume with storageClassName: ${claim.className}, capacity: { storage: ${claim.size} } and accessModes: [${claim.accessModes.join(", ")}], or choose a class that creates volumes on demand (the store's storage.className).`
+            ? `Create a PersistentVolume with storageClassName: ${claim.className}, capacity: { storage: ${claim.size} } and accessModes: [${claim.accessModes.join(", ")}], or choose a class with dynamic provisioning (the store's storage.className).`
             : `${released.metadata.name} still belongs to a deleted claim. If you don't need its data, delete its files and release it: ${kubectl} patch persistentvolume ${released.metadata.name} --type json --patch '[{"op": "remove", "path": "/spec/claimRef"}]'`,
       };
     }

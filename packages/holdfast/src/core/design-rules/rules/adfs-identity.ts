@@ -10,7 +10,7 @@ export const adfsIdentity: DesignRule = {
   severity: "error",
   requirements: ["R25", "R86", "R112"],
   asks: "A Hub with AD FS signs in with a certificate, and pulls images from Azure with a pull secret.",
-  why: "AD FS has only the service principals that its operator created, usually with a certificate. A registry in Azure doesn't accept identities of AD FS.",
+  why: "AD FS has only the service principals that its operator created, usually with a certificate. A registry in Azure doesn't accept AD FS identities.",
   example: { broken: "authentication: client-secret", fixed: "authentication: client-certificate" },
   *check({ sites, registry }) {
     const { host } = endpointOfUrl(registry.server);

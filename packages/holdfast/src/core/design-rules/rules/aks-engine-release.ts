@@ -7,7 +7,7 @@ export const aksEngineRelease: DesignRule = {
   severity: "warning",
   requirements: ["R20", "R125", "R126", "R127"],
   asks: "AKS Engine is a supported release, preferably the newest, and its base image is in the Hub's marketplace.",
-  why: "Each release requires its own base image, which contains the security fixes of the nodes. Microsoft supports only the last three releases.",
+  why: "Each release requires its own base image, which contains the security fixes for the nodes. Microsoft supports only the last three releases.",
   example: { broken: "engine: { version: 0.82.2 }", fixed: "engine: { version: 0.85.0 }" },
   *check(fleet) {
     for (const { site, index } of hubSitesOf(fleet)) {
@@ -51,7 +51,7 @@ function problemOf(version: string): Omit<Violation, "path"> | undefined {
   }
   return {
     severity: "advice",
-    message: `AKS Engine ${version} uses the base image ${release.baseImage.version}, which lacks security fixes of ${newest.baseImage.version} in ${newest.version}`,
+    message: `AKS Engine ${version} uses the base image ${release.baseImage.version}, which lacks the security fixes in ${newest.baseImage.version} (AKS Engine ${newest.version})`,
     hint: take,
   };
 }

@@ -1,7 +1,10 @@
 import { cpuMillicores, quantityBytes } from "../../spec/index.ts";
 import type { DesignRule } from "../rule.ts";
 
-/** Sensible CPU targets in percent. A lower one starts replicas for little load; a higher one overloads a replica before the next is ready. */
+/**
+ * Sensible CPU targets in percent. A lower target scales up under light load. A higher one overloads replicas before
+ * new ones are ready.
+ */
 const [LOWEST_TARGET, HIGHEST_TARGET] = [20, 90];
 
 export const autoscaling: DesignRule = {

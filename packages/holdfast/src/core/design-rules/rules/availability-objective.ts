@@ -7,7 +7,7 @@ export const availabilityObjective: DesignRule = {
   severity: "error",
   requirements: ["R15", "R103"],
   asks: "The predicted availability meets `objectives.availability`.",
-  why: "If the parts can't provide the promised availability together, the objective is missed even in a normal year.",
+  why: "If the combined availability of all parts is too low, the fleet misses its objective even in an average year.",
   example: { broken: "availability: 99.9999%", fixed: "availability: 99.95%" },
   *check({ objectives: { availabilityPercent }, stores }, { faults }) {
     if (availabilityPercent === undefined) return;

@@ -68,7 +68,7 @@ function* checkEachHub({ access: { groups } }: Fleet, hubs: readonly string[]): 
   };
 }
 
-/** Finds the group that is a member of every site's Contributor group, directly or through others. */
+/** Finds the group that is a member of every site's Contributor group, directly or through nested groups. */
 function* checkOverallGroup({ access: { groups } }: Fleet, hubs: readonly string[]): Iterable<Violation> {
   const contributors = groups.filter((group) => hubs.some((site) => isContributor(group, site)));
   const covered = hubs.every((site) => contributors.some((group) => isContributor(group, site)));

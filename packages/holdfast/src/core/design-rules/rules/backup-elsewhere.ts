@@ -25,7 +25,7 @@ export const backupElsewhere: DesignRule = {
       if (store === undefined) continue;
       const used = [...dataSites(store)].map((site) => backup.targets.find((target) => target !== site));
       for (const [position, target] of backup.targets.entries()) {
-        // The only site with data has no other site to receive backups from.
+        // If the target is the only site with data, no other site could send it backups.
         if (used.includes(target) || [...dataSites(store)].every((site) => site === target)) continue;
         yield {
           path: ["backups", index, "targets", position],

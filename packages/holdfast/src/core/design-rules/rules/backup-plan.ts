@@ -12,7 +12,7 @@ export const backupPlan: DesignRule = {
   severity: "warning",
   requirements: ["R83", "R89", "R97", "R98"],
   asks: "Backups are taken daily or more often, kept for a week or longer, encrypted outside the sites, and tested by restoring them.",
-  why: "A backup that was never restored may not work. If backups are kept for only two days, an error that is noticed later can't be undone.",
+  why: "A backup that was never restored may not work. If backups are kept for only two days, a mistake that is noticed later can't be undone.",
   example: { broken: 'schedule: "0 2 * * 0"', fixed: 'schedule: "0 2 * * *"' },
   *check(fleet) {
     for (const [index, backup] of fleet.backups.entries()) {
@@ -43,7 +43,7 @@ function* checkSchedule(
   const { rpoMs } = objectives;
   const archivesWal = store.engine === "postgresql";
   const lossMs = archivesWal ? WAL_ARCHIVE_LAG_MS : gapMs;
-  // Only a replica at another site has the writes after the last backup. For an RPO of 0, replicated-store asks for one.
+  // Writes since the last backup survive only on a replica at another site. replicated-store handles an RPO of 0.
   if (rpoMs !== undefined && rpoMs > 0 && lossMs > rpoMs && !isReplicated(store)) {
     yield {
       path: [...path, "schedule"],
@@ -62,7 +62,7 @@ function* checkSchedule(
   if (gapMs * backup.keep < SHORTEST_REACH_MS) {
     yield {
       path: [...path, "keep"],
-      message: `${backup.keep} backups cover only ${formatDuration(gapMs * backup.keep)}: older errors can't be undone`,
+      message: `${backup.keep} backups cover only ${formatDuration(gapMs * backup.keep)}: older mistakes can't be undone`,
       hint: `Use keep: ${Math.ceil(SHORTEST_REACH_MS / gapMs)} or more.`,
     };
   }

@@ -10,7 +10,7 @@ export const backupTaken: DesignRule = {
   severity: "warning",
   requirements: ["R83", "R97", "R98"],
   asks: "Every configured backup is taken and sent to every target: by holdfast, by a database operator, or by your own job.",
-  why: "If no program takes the configured backups, there is nothing to restore.",
+  why: "If backups are configured but never taken, there is nothing to restore.",
   *check({ backups, stores }) {
     for (const [index, backup] of backups.entries()) {
       const store = stores.find((one) => one.name === backup.store);
@@ -24,7 +24,7 @@ function byOperator({ name }: Store, index: number): Violation {
   return {
     path: ["backups", index, "store"],
     message: `holdfast takes no backups of MongoDB: ${name} has backups only if its operator or your own job takes them`,
-    hint: `Deploy ${name} with its operator, or schedule mongodump. \`holdfast render\` writes instructions for both: databases/README.md, and "Take backups" in the runbook. Then suppress this finding, with the program that takes them as the reason.`,
+    hint: `Deploy ${name} with its operator, or schedule mongodump. \`holdfast render\` writes instructions for both: databases/README.md, and "Take backups" in the runbook. Then suppress this finding, and name your backup tool in the reason.`,
   };
 }
 
@@ -34,7 +34,7 @@ function* unsupported({ store, external }: Backup, index: number): Iterable<Viol
     yield {
       path: ["backups", index, "external", position, "kind"],
       message: `holdfast can't send backups of ${store} to ${name}: it supports only S3 and Azure Blob Storage`,
-      hint: "Use a storage service with one of these protocols, or copy the sites' backup volumes there. Then suppress this finding, with your solution as the reason.",
+      hint: "Use a storage service with one of these protocols, or copy the sites' backup volumes there. Then suppress this finding, and describe your solution in the reason.",
     };
   }
 }

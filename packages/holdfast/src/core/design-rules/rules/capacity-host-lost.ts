@@ -6,7 +6,7 @@ export const capacityHostLost: DesignRule = {
   severity: "warning",
   requirements: ["R101", "R102", "R50"],
   asks: "If one host of a Hub fails, the remaining workers have enough capacity for all stores and for all components at their maximum.",
-  why: "Every update of a Hub restarts its hosts one by one. Meanwhile, the virtual machines on that host are down.",
+  why: "Every update of a Hub restarts its hosts one by one. While a host restarts, its virtual machines are down.",
   example: {
     broken: "- { name: workers, count: 2, vmSize: Standard_A2_v2 }",
     fixed: "- { name: workers, count: 3, vmSize: Standard_D4_v2 }",

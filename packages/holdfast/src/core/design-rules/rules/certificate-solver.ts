@@ -10,7 +10,7 @@ export const certificateSolver: DesignRule = {
   severity: "error",
   requirements: ["R12", "R37", "R106"],
   asks: "Every site can request and renew certificates. This needs DNS-01 if sites share a host name or aren't reachable from the Internet.",
-  why: "With HTTP-01, the certificate authority connects to the host name, and DNS may send it to a site that didn't request the certificate. This often fails only after sixty days, at the renewal.",
+  why: "With HTTP-01, the certificate authority connects to the host name, and DNS may send it to a site that didn't request the certificate. The problem often first appears at renewal, after sixty days.",
   example: {
     broken: "solver: { kind: http-01, email: hostmaster@contoso.com }",
     fixed: "solver: { kind: dns-01, provider: azure-dns, email: hostmaster@contoso.com, secret: azure-dns }",

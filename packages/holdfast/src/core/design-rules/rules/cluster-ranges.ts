@@ -73,7 +73,7 @@ function* checkOwn({ name, network, path, podsInNetwork }: Place): Iterable<Viol
       path: [...path, "serviceRange"],
       message: `the address ranges for services (${serviceRange}) and pods (${podRange}) of ${name} overlap`,
       hint: "Use separate ranges.",
-      related: [{ path: [...path, "podRange"], message: "the range of the pods" }],
+      related: [{ path: [...path, "podRange"], message: "the pod range" }],
     };
   }
   const own = addressSpaces.length > 0 || nodeSubnet === undefined ? addressSpaces : [nodeSubnet.range];
@@ -115,7 +115,7 @@ function* checkDnsAddress(name: string, { serviceRange, dnsServiceAddress }: Net
   yield {
     path: [...path, "dnsServiceAddress"],
     message: `${name} can't use ${String(dnsServiceAddress)} for its DNS service: it is ${address === last ? "the last address" : "one of the first two addresses"} of ${serviceRange}`,
-    hint: "Use the tenth address, as is common.",
+    hint: "Use the tenth address of the range, which is the convention.",
     related: [{ path: [...path, "serviceRange"], message: "the range" }],
   };
 }
@@ -132,19 +132,19 @@ function* checkSizes({ name, network, cluster }: HubSite, path: Path): Iterable<
   if (nodes > room) {
     yield {
       path: [...path, "podRange"],
-      message: `podRange of ${name} is too small: a /${prefix} is enough for ${room} nodes, but it has ${nodes}, including one more during upgrades (kubenet assigns a /${KUBENET_NODE_PREFIX} to each)`,
+      message: `podRange of ${name} is too small: a /${prefix} is enough for ${room} nodes, but the cluster has ${nodes}, including one more during upgrades (kubenet assigns a /${KUBENET_NODE_PREFIX} to each)`,
       hint: "Use a larger range, for example a /16. It can't be changed later.",
     };
   }
 }
 
-/** The plugin assigns pods addresses of the nodes' subnet. AKS Engine is configured with the address space around it. */
+/** The plugin gives pods addresses from the node subnet. AKS Engine is configured with the address space that contains this subnet. */
 function* checkAzurePlugin(name: string, { podRange, nodeSubnet, addressSpaces }: Network, path: Path) {
   if (podRange !== undefined) {
     yield {
       path: [...path, "podRange"],
       severity: "warning" as const,
-      message: `podRange has no effect at ${name}: with networkPlugin: azure, pods get addresses of the nodes' subnet`,
+      message: `podRange has no effect at ${name}: with networkPlugin: azure, pods get their addresses from the node subnet`,
       hint: "Remove podRange.",
     };
   }

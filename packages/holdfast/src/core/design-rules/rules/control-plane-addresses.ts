@@ -67,7 +67,7 @@ function* checkPlace({ site, range, subnet, block }: Plan, path: Path): Iterable
   } else if ((block.first % 256) + hubLimits.controlPlaneAddresses - 1 > 255) {
     yield {
       ...end,
-      message: `AKS Engine can't use the addresses ${whole}, because they may differ only in the last octet`,
+      message: `AKS Engine can't use the addresses ${whole}, because their first three octets must be the same`,
     };
   } else if (block.first < away && away + hubLimits.controlPlaneAddresses - 1 <= last) {
     yield {
@@ -88,7 +88,7 @@ function* checkRoom({ site, range, subnet, block }: Plan, path: Path): Iterable<
   if (needed <= free) return;
   yield {
     path: [...path, "network", "nodeSubnet", "range"],
-    message: `${range} is too small for ${site.name}: without the ${hubLimits.controlPlaneAddresses} addresses of the control plane, it has ${Math.max(0, free)}, but needs ${needed}: ${workers} for workers (including one more during upgrades), ${internal} for load balancers${pods > 0 ? `, ${pods} for pods (because of the Azure network plugin)` : ""}`,
+    message: `${range} is too small for ${site.name}: after reserving ${hubLimits.controlPlaneAddresses} addresses for the control plane, ${Math.max(0, free)} are left, but ${needed} are needed: ${workers} for workers (including one more during upgrades), ${internal} for load balancers${pods > 0 ? `, ${pods} for pods (because of the Azure network plugin)` : ""}`,
     hint: `Use a larger subnet${pods > 0 ? ", or networkPlugin: kubenet" : ""}. It can't be changed later.`,
   };
 }
@@ -115,10 +115,10 @@ interface OwnAddress {
 /** Counts each address once, because services on different ports share one. The API server's address belongs to the control plane. */
 function ownAddresses({ addresses: { ingress, dns, peering } }: HubSite, path: Path): readonly OwnAddress[] {
   const named = [
-    { what: "the address of the ingress", host: ingress?.host, key: ["ingress"] },
-    { what: "the address of the DNS server", host: dns?.host, key: ["dns"] },
-    { what: "the address of the ingress for other sites", host: peering.ingress?.host, key: ["peering", "ingress"] },
-    { what: "the address of the stores for other sites", host: peering.dataHost, key: ["peering", "dataHost"] },
+    { what: "the ingress address", host: ingress?.host, key: ["ingress"] },
+    { what: "the DNS server address", host: dns?.host, key: ["dns"] },
+    { what: "the peering ingress address", host: peering.ingress?.host, key: ["peering", "ingress"] },
+    { what: "the peering data address", host: peering.dataHost, key: ["peering", "dataHost"] },
   ];
   const seen = new Set<string>();
   return named.flatMap(({ what, host, key }) => {

@@ -5,7 +5,7 @@ export const deliveryStages: DesignRule = {
   id: "delivery-stages",
   severity: "error",
   requirements: ["R80", "R81", "R89", "R92"],
-  asks: "Every site is in a delivery stage, the first stage isn't the site of the primary, and a person approves the next ones.",
+  asks: "Every site is in a delivery stage, the first stage isn't the primary's site, and later stages need manual approval.",
   why: "A faulty change should first reach the least critical site, and stop there. A site without a stage is never updated.",
   example: { broken: "stages: [seattle, orlando]", fixed: "stages: [orlando, seattle]" },
   *check(fleet) {

@@ -58,8 +58,8 @@ function* checkExposure({ name, network: { internet } }: Site, path: Path): Iter
       path: [...path, "network", "internet", key],
       message:
         key === "application"
-          ? `${name} is disconnected, but should be reachable for ${EXPOSED[key]}`
-          : `${name} is disconnected, but ${EXPOSED[key]} should be reachable from the Internet`,
+          ? `${name} is disconnected, but is configured to be reachable by ${EXPOSED[key]}`
+          : `${name} is disconnected, but is configured to expose ${EXPOSED[key]} to the Internet`,
       hint: `Set ${key}: false, or connectivity: connected.`,
       related: [{ path: [...path, "platform", "connectivity"], message: "configured here" }],
     };
@@ -91,7 +91,7 @@ function needsOf(fleet: Fleet, hubs: readonly DisconnectedSite[]): readonly Need
     ...(monitoring.kind === "azure-monitor" || (monitoring.kind !== "none" && monitoring.hosting === "public-cloud")
       ? [
           {
-            what: "the monitoring",
+            what: "the monitoring service",
             path: ["monitoring", monitoring.kind === "azure-monitor" ? "kind" : "hosting"],
             hint: "Use kind: prometheus with hosting: on-premises.",
           },

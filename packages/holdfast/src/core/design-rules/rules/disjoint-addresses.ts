@@ -27,7 +27,7 @@ export const disjointAddresses: DesignRule = {
         if (other >= 0) {
           yield {
             path: [...b.path, "addressSpaces", index],
-            message: `${space} of ${b.name} overlaps with ${String(a.network.addressSpaces[other])} of ${a.name}, so their VPN can't route`,
+            message: `${space} of ${b.name} overlaps with ${String(a.network.addressSpaces[other])} of ${a.name}, so traffic can't be routed between them`,
             hint: "Choose a different range for each site before the network is built.",
             related: [{ path: [...a.path, "addressSpaces", other], message: `the range of ${a.name}` }],
           };

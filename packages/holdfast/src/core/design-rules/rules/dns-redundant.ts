@@ -6,7 +6,7 @@ export const dnsRedundant: DesignRule = {
   id: "dns-redundant",
   severity: "error",
   requirements: ["R31", "R33", "R106"],
-  asks: "At least two places run a DNS server for the zone, at addresses to which a parent zone can delegate.",
+  asks: "At least two locations run a DNS server for the zone, at addresses that the parent zone can delegate to.",
   why: "Users find the application by its host name. If the only DNS server fails, they can't reach any site, even if all are healthy.",
   example: {
     broken: "hostmaster: hostmaster@ratings.bank.example",
@@ -50,7 +50,7 @@ export const dnsRedundant: DesignRule = {
       if (parseIpv4(host) === undefined && isBelow(host, traffic.zone)) {
         yield {
           path,
-          message: `${host} can't be resolved: its zone is served by the DNS server that it names`,
+          message: `${host} can't be resolved: it is the name of a DNS server inside the zone that this server hosts`,
           hint: "Use an IPv4 address.",
         };
       }

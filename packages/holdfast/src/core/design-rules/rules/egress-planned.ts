@@ -10,7 +10,7 @@ export const egressPlanned: DesignRule = {
   severity: "error",
   requirements: ["R7", "R54", "R60", "R61", "R62", "R68", "R69", "R70"],
   asks: "The firewall of each site allows all outgoing connections that the fleet needs.",
-  why: "A missing entry is often noticed late, when a node is replaced or a certificate renewed, and then at all sites at once.",
+  why: "A missing entry often goes unnoticed until a node is replaced or a certificate is renewed. Then it affects all sites at once.",
   example: {
     broken: "- { purpose: pipelines, host: visualstudio.com }",
     fixed: "- { purpose: pipelines, host: dev.azure.com }",
@@ -43,7 +43,7 @@ function* checkPlace(fleet: Fleet, place: Member, path: Path): Iterable<Violatio
           ? `${place.name} allows no outgoing connections, but ${what} needs ${where}`
           : `the firewall of ${place.name} blocks ${where}, which is needed for ${what}`,
       hint: `Add to egress.destinations: { purpose: ${purpose}, host: ${quoted(to?.host ?? "...")}${to === undefined || to.port === 443 ? "" : `, port: ${to.port}`} }`,
-      related: [{ path: from, message: "needed by this" }],
+      related: [{ path: from, message: "required by this setting" }],
     };
   }
 }

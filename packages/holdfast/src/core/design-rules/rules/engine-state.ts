@@ -6,7 +6,7 @@ export const engineState: DesignRule = {
   severity: "error",
   requirements: ["R93", "R94"],
   asks: "The output of AKS Engine is encrypted for at least two people.",
-  why: "It contains all keys of the cluster, and is needed to scale or upgrade it. If only one person can decrypt it and loses the key, the cluster must be rebuilt.",
+  why: "The output contains all keys of the cluster, and is needed to scale or upgrade it. If only one person can decrypt it and loses the key, the cluster must be rebuilt.",
   *check(fleet) {
     const [first] = hubSitesOf(fleet);
     if (first === undefined) return;
@@ -15,7 +15,7 @@ export const engineState: DesignRule = {
     if (recipients.size === 0) {
       yield {
         path,
-        message: `the cluster of ${first.site.name} can't be deployed: the scripts stop because there are no recipients for the encrypted output of AKS Engine`,
+        message: `the cluster of ${first.site.name} can't be deployed: the scripts need at least one public key to encrypt the output of AKS Engine`,
         hint: "Set access.stateRecipients to the public keys (age1...) of at least two operators. age-keygen creates a key pair.",
       };
     } else if (recipients.size === 1) {

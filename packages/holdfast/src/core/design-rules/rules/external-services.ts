@@ -14,8 +14,8 @@ export const externalServices: DesignRule = {
   id: "external-services",
   severity: "warning",
   requirements: ["R17", "R86", "R89"],
-  asks: "Registry, charts, repository, vault, monitoring and identity provider don't run at the sites that need them.",
-  why: "If a site fails, its services fail, too. At that moment the other sites need them to start pods, to deploy and to sign in.",
+  asks: "The registry, chart repository, Git repository, vault, monitoring and identity provider don't run at the sites that need them.",
+  why: "Services at a site fail with that site, just when the other sites need them to start pods, deploy and sign in.",
   example: {
     broken: "charts: oci://registry.seattle.hub.bank.example/helm",
     fixed: "charts: oci://registry.bank.example/helm",
@@ -39,7 +39,7 @@ function* checkService(fleet: Fleet, { what, host, path, user }: Service): Itera
   if (site === undefined || site.name === user) return;
   yield {
     path,
-    message: `${what}, ${host}, runs at ${site.name}: if that site fails, it is missing for ${user ?? "all other sites"}`,
+    message: `${what}, ${host}, runs at ${site.name}: if that site fails, ${user ?? "the other sites"} can't use it`,
     hint: "Move it outside the sites, or run one per site.",
   };
 }
@@ -70,7 +70,7 @@ function services(fleet: Fleet): Service[] {
 const PURPOSES = {
   images: "a registry",
   charts: "a chart repository",
-  monitoring: "the monitoring",
+  monitoring: "the monitoring service",
   "node-updates": "the source of node updates",
   identity: "the identity provider",
   certificates: "the certificate authority",

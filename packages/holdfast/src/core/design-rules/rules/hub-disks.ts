@@ -7,8 +7,8 @@ export const hubDisks: DesignRule = {
   id: "hub-disks",
   severity: "error",
   requirements: ["R20", "R49"],
-  asks: "Disks on Azure Stack Hub, for nodes, etcd and stores, have at most 1023 GiB.",
-  why: "The Hub doesn't support larger managed disks. AKS Engine rejects such a node, and such a volume is never created.",
+  asks: "Disks for nodes, etcd and stores on Azure Stack Hub are no larger than 1023 GiB.",
+  why: "The Hub doesn't support larger managed disks. AKS Engine rejects nodes with larger disks, and larger volumes are never created.",
   example: {
     broken: "storage: { size: 2Ti, className: managed-standard }",
     fixed: "storage: { size: 128Gi, className: managed-standard }",
@@ -45,7 +45,7 @@ export const hubDisks: DesignRule = {
       const hub = [...store.sites, ...backup.targets].find((name) => onHub.has(name));
       if (hub === undefined) continue;
       const sizeGiB = Math.ceil(quantityBytes(backupStorage(store, backup).size) / 2 ** 30);
-      yield* tooLarge(sizeGiB, `the volume for backups of ${store.name} at ${hub}`, ["backups", index, "storage"]);
+      yield* tooLarge(sizeGiB, `the backup volume of ${store.name} at ${hub}`, ["backups", index, "storage"]);
     }
   },
 };
@@ -54,7 +54,7 @@ function* tooLarge(sizeGiB: number, what: string, path: Path): Iterable<Violatio
   if (sizeGiB <= hubLimits.diskGiBMax) return;
   yield {
     path,
-    message: `${what} has ${sizeGiB} GiB, but disks on Azure Stack Hub have at most ${hubLimits.diskGiBMax} GiB`,
+    message: `${what} is ${sizeGiB} GiB, but disks on Azure Stack Hub are limited to ${hubLimits.diskGiBMax} GiB`,
     hint: `Use ${hubLimits.diskGiBMax} GiB or less.`,
   };
 }

@@ -27,7 +27,7 @@ export const hubVersion: DesignRule = {
         yield {
           path,
           message: `${site.name} doesn't have the VM size ${vmSize}, which requires Hub version 2102`,
-          hint: "Use a size of an older family, for example Standard_D4_v2.",
+          hint: "Use a size from an older family, for example Standard_D4_v2.",
           related: [{ path: profile, message: "the version is configured here" }],
         };
       }

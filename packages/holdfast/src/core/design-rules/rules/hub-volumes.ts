@@ -2,8 +2,8 @@ import { azureDiskCsiDriverVersionFor, hubSitesOf, vmSizeOf } from "../../azure-
 import type { DesignRule } from "../rule.ts";
 
 /**
- * Storage classes that AKS Engine creates with its disk driver, which we enable if a store needs volumes. A class without a name is `default`.
- * Azure/aks-engine-azurestack parts/k8s/addons/azure-cloud-provider.yaml
+ * Storage classes that AKS Engine creates with its disk driver, which we enable if a store needs volumes. A store
+ * without a class name uses `default`. Azure/aks-engine-azurestack parts/k8s/addons/azure-cloud-provider.yaml
  */
 const ENGINE_CLASSES = ["default", "managed-standard", "managed-premium"];
 
@@ -40,7 +40,7 @@ export const hubVolumes: DesignRule = {
         yield {
           path: ["stores", index, "storage", "className"],
           severity: "error",
-          message: `the workers of ${site.name} don't support premium disks, because of their size ${plain.vmSize}`,
+          message: `the workers of ${site.name} don't support premium disks, because their VM size is ${plain.vmSize}`,
           hint: "Use managed-standard, or a VM size with an s in its name, such as Standard_DS4_v2.",
         };
       }

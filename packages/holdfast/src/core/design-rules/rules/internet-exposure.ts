@@ -5,8 +5,8 @@ export const internetExposure: DesignRule = {
   id: "internet-exposure",
   severity: "warning",
   requirements: ["R37", "R53", "R55", "R59", "R66", "R67", "R73", "R119"],
-  asks: "Each site documents what is reachable from the Internet, and that is at most the application.",
-  why: "The Kubernetes API and a Hub's management endpoints give control over everything, and work without being reachable from the Internet.",
+  asks: "Each site declares what is reachable from the Internet, and exposes nothing but the application.",
+  why: "The Kubernetes API and a Hub's management endpoints give full control, and don't need to be reachable from the Internet.",
   example: {
     broken: "internet: { application: true, kubernetesApi: true, management: false }",
     fixed: "internet: { application: true, kubernetesApi: false, management: false }",
@@ -51,7 +51,7 @@ export const internetExposure: DesignRule = {
     if (first !== undefined && closed >= 0) {
       yield {
         path: ["sites", closed, "network", "internet", "application"],
-        message: `users on the Internet can reach ${first.name} but not ${String(sites[closed]?.name)}, so they lose access if it takes over`,
+        message: `users on the Internet can reach ${first.name} but not ${String(sites[closed]?.name)}, so they lose access after a failover to that site`,
         hint: "Use the same value for all sites that serve users.",
       };
     }

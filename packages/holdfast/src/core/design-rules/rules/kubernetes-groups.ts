@@ -63,7 +63,7 @@ function* checkAdministrators(groups: readonly Group[]): Iterable<Violation> {
     } else if (group.includes.length > 0) {
       yield {
         path,
-        message: `${group.name} is cluster-admin, including all members of ${group.includes.join(", ")}`,
+        message: `${group.name} is cluster-admin, and so are all members of ${group.includes.join(", ")}`,
         hint: "List the few administrators directly, without including other groups.",
       };
     }

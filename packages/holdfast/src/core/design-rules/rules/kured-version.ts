@@ -5,7 +5,7 @@ export const kuredVersion: DesignRule = {
   id: "kured-version",
   severity: "warning",
   requirements: ["R129"],
-  asks: "If kured reboots the nodes, a version of it exists for the cluster's Kubernetes version.",
+  asks: "If kured reboots the nodes, a kured release supports the cluster's Kubernetes version.",
   why: "Each kured version is built for one Kubernetes version. With another one it may fail to drain nodes, which then keep their old kernel.",
   example: { broken: "kubernetesVersion: 1.27.16", fixed: "kubernetesVersion: 1.34.4" },
   *check(fleet) {

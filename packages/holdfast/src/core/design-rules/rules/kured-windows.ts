@@ -40,7 +40,7 @@ function* unusedWindows(windows: readonly MaintenanceWindow[], site: string): It
       yield {
         path,
         severity: "warning",
-        message: `kured supports days and hours only separately, so it uses only a part of this window of ${site}: it reboots nodes ${used}`,
+        message: `kured checks days and hours separately, so it uses only part of this window at ${site}: it reboots nodes ${used}`,
         hint: "Use a window that starts and ends on the same day, with the same hours as the site's others, or set reboots: manual.",
       };
     }

@@ -21,7 +21,7 @@ function* checkLease(fleet: Fleet, { lease }: PostgresqlStore, path: Path): Iter
   if (fenceMarginMs * 2 > ttlMs) {
     yield {
       path: [...path, "fenceMargin"],
-      message: `the primary would hardly accept any writes: it stops ${formatDuration(fenceMarginMs)} before its lease of ${formatDuration(ttlMs)} expires`,
+      message: `the primary could accept writes for less than half of its lease: it stops ${formatDuration(fenceMarginMs)} before its lease of ${formatDuration(ttlMs)} expires`,
       hint: "Set the fence margin to at most half of `ttl`.",
     };
   }

@@ -4,7 +4,7 @@ import type { DesignRule, Path, Violation } from "../rule.ts";
 
 /** A delay of 100 ms per commit is noticeable: a page with ten commits takes a second longer. */
 const SLOW_COMMIT_MS = 100;
-/** Interval of the heartbeats between MongoDB's members. It shouldn't be changed in a running replica set. */
+/** Heartbeat interval of MongoDB members. It shouldn't be changed in a running replica set. */
 const MONGODB_HEARTBEAT_MS = 2_000;
 
 export const linkLatency: DesignRule = {
@@ -62,7 +62,7 @@ function* checkElection(fleet: Fleet, store: Mongodb, path: Path): Iterable<Viol
       path,
       severity: "warning",
       message: `MongoDB would start elections without a failure: the timeout is ${formatDuration(electionTimeoutMs)}, but two heartbeats with their round trips take ${formatDuration(neededMs)}`,
-      hint: "Use electionTimeout: 10s, the default of MongoDB.",
+      hint: "Use electionTimeout: 10s, MongoDB's default.",
     };
   }
   const { rtoMs } = fleet.objectives;

@@ -27,7 +27,7 @@ export const linkThroughput: DesignRule = {
         yield {
           path: ["links", index, "bandwidth"],
           message: `the link between ${link.between.join(" and ")} can't reach ${link.bandwidthMbps} Mbps, because the VPN gateway of ${slowest.name} supports only ${slowest.mbps} per connection`,
-          hint: "Set `bandwidth` to the measured value, or use a larger gateway, which must be created again.",
+          hint: "Set `bandwidth` to the measured value, or recreate the gateway with a larger size.",
           related: [
             { path: ["sites", slowest.index, "network", "vpnGateway"], message: `${slowest.sku} of ${slowest.name}` },
           ],

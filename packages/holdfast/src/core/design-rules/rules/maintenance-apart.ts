@@ -37,7 +37,7 @@ export const maintenanceApart: DesignRule = {
   },
 };
 
-/** Returns whether both windows are open at the same time in any week. */
+/** Returns whether the windows overlap in any week of the year. */
 function meet(a: MaintenanceWindow, b: MaintenanceWindow): boolean {
   const [first, second] = [spansOf(a), spansOf(b)];
   if (first === undefined || second === undefined) return false;

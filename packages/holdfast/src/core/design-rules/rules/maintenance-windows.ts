@@ -2,7 +2,7 @@ import { formatDuration } from "../../spec/index.ts";
 import type { Fleet, Site } from "../../spec/index.ts";
 import type { DesignRule, Violation } from "../rule.ts";
 
-/** Time to drain and reboot a node and wait until it is ready, with a reserve. */
+/** Time to drain and reboot a node and wait until it is ready, with a safety margin. */
 const REBOOT_MINUTES = 15;
 const DAY_MS = 86_400_000;
 
@@ -21,7 +21,7 @@ export const maintenanceWindows: DesignRule = {
     // Clusters that aren't built by AKS Engine are updated by their owner.
     const built = sites.filter((site) => site.cluster !== undefined);
     if (built.length === 0) return;
-    if (maintenance.reboots === "manual") return; // node-updates reports this case.
+    if (maintenance.reboots === "manual") return;
     const without = built.filter((site) => !maintenance.windows.some((window) => window.site === site.name));
     if (without.length > 0) {
       yield {
@@ -42,7 +42,7 @@ function* checkLengths({ maintenance }: Fleet, built: readonly Site[]): Iterable
       yield {
         path,
         severity: "advice",
-        message: `a window of ${formatDuration(durationMs)} overlaps with that of the next day, so nodes may reboot at any time`,
+        message: `a window of ${formatDuration(durationMs)} overlaps with the next day's window, so nodes may reboot at any time`,
         hint: "Use a duration of a few hours.",
       };
     }
@@ -52,7 +52,7 @@ function* checkLengths({ maintenance }: Fleet, built: readonly Site[]): Iterable
     if (durationMs < neededMs) {
       yield {
         path,
-        message: `the maintenance window is too short: rebooting ${nodes} nodes one by one takes up to ${formatDuration(neededMs)}, but it has ${formatDuration(durationMs)}`,
+        message: `the maintenance window is too short: rebooting ${nodes} nodes one by one takes up to ${formatDuration(neededMs)}, but the window is only ${formatDuration(durationMs)}`,
         hint: `Use duration: ${formatDuration(neededMs)} or more.`,
       };
     }

@@ -37,6 +37,6 @@ function* checkStore(fleet: Fleet, store: MongodbStore, index: number): Iterable
   yield {
     path: ["stores", index, "members"],
     message: `MongoDB can't acknowledge majority writes without ${places.join(" or ")}: only ${left(first)} of ${withData.length} members with data are left, and ${needed} are needed. Reads work, but such writes fail until an operator removes the votes of the lost members${waits ? "" : ". With these members, MongoDB's default write concern waits for the primary only, so writes that only the primary has can be lost"}`,
-    hint: "Use three sites with data, or `engine: documentdb`, which provides the API of MongoDB with automatic failover on two sites. To keep MongoDB on two sites, set an `objectives.rto` that allows manual action, and practise it: rs.reconfig with votes: 0 for each lost member.",
+    hint: "Use three sites with data, or `engine: documentdb`, which provides the MongoDB API with automatic failover on two sites. To keep MongoDB on two sites, set an `objectives.rto` that leaves time for manual recovery, and practise it: run rs.reconfig with votes: 0 for each lost member.",
   };
 }

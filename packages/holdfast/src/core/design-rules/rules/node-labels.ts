@@ -4,7 +4,7 @@ import type { DesignRule } from "../rule.ts";
 
 const NAME = /^[A-Za-z0-9](?:[A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/;
 const PREFIX = /^(?=.{1,253}$)[a-z0-9](?:[a-z0-9-]*[a-z0-9])?(?:\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*$/;
-/** The kubelet refuses to start with labels of these domains, except for the listed ones. */
+/** The kubelet refuses to start with labels in these domains, except for the subdomains in `ALLOWED`. */
 const RESERVED = ["kubernetes.io", "k8s.io"];
 const ALLOWED = ["kubelet.kubernetes.io", "node.kubernetes.io"];
 

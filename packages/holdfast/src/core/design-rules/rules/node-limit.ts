@@ -6,7 +6,7 @@ export const nodeLimit: DesignRule = {
   severity: "error",
   requirements: ["R39", "R46"],
   asks: "All clusters of a subscription on an Azure Stack Hub have at most 50 nodes in total.",
-  why: "AKS Engine on the Hub supports no more: deploying or scaling beyond the limit fails.",
+  why: "This is the limit of AKS Engine on the Hub. Deploying or scaling beyond it fails.",
   example: {
     broken: "- { name: workers, count: 48, vmSize: Standard_D4_v2 }",
     fixed: "- { name: workers, count: 3, vmSize: Standard_D4_v2 }",

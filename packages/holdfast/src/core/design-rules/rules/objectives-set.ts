@@ -30,7 +30,7 @@ export const objectivesSet: DesignRule = {
       yield {
         path: ["objectives", "availability"],
         severity: "warning",
-        message: `${availabilityPercent}% availability allows ${formatDuration(Math.floor(downMs / 1_000) * 1_000)} of downtime a year, but a single loss of a site may take ${formatDuration(rtoMs)}`,
+        message: `${availabilityPercent}% availability allows ${formatDuration(Math.floor(downMs / 1_000) * 1_000)} of downtime a year, but recovering from one site failure may take ${formatDuration(rtoMs)}`,
         hint: "Use a shorter RTO, or a lower availability.",
         related: [{ path: ["objectives", "rto"], message: "the RTO" }],
       };

@@ -1,7 +1,7 @@
 import type { Driver } from "../../spec/index.ts";
 import type { DesignRule } from "../rule.ts";
 
-/** Drivers that exclude a public cloud. */
+/** Drivers that rule out a public cloud. */
 const BINDING: readonly Driver[] = ["regulation", "location"];
 
 export const onPremises: DesignRule = {
@@ -9,7 +9,7 @@ export const onPremises: DesignRule = {
   severity: "warning",
   requirements: ["R4"],
   asks: "All sites are on premises. Only the witness may be in a public cloud.",
-  why: "The reasons against a public cloud apply to every site, because each runs the whole application.",
+  why: "Every site runs the whole application, so your reasons for avoiding a public cloud apply to all of them.",
   *check({ sites, stores, drivers }) {
     if (stores.some((store) => store.personalData)) return; // personal-data reports this case, with more details.
     const binding = drivers.filter((driver) => BINDING.includes(driver));

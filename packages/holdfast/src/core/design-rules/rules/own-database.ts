@@ -37,7 +37,7 @@ export const ownDatabase: DesignRule = {
   severity: "warning",
   requirements: ["R5", "R9", "R10", "R142"],
   asks: "Data is in the fleet's own stores, and components use only services that run on Kubernetes.",
-  why: "With a cloud provider's database, data leaves the premises and is unavailable without the connection. A service that only one provider has makes it hard to leave that provider.",
+  why: "With a cloud provider's database, data leaves the premises and is unavailable when the Internet connection is down. Provider-specific services cause vendor lock-in.",
   example: {
     broken: "configuration:\n  QUEUE: https://ratings.servicebus.windows.net/votes\n  API: http://ratings-api:3000",
     fixed: "configuration:\n  API: http://ratings-api:3000",

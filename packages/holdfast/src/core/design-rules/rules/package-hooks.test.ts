@@ -15,7 +15,7 @@ describe("package-hooks", () => {
 
   it("warns of a hook that holdfast never runs", () => {
     expect(findingsInPackage(packageHooks, [job("pre-delete,post-rollback")])).toEqual([
-      "warning: the Job search of search never runs, because it is a hook for Helm's pre-delete and post-rollback",
+      "warning: the Job search of search never runs, because it is a Helm hook for pre-delete and post-rollback",
     ]);
   });
 

@@ -15,8 +15,8 @@ export const packageHooks: DesignRule = {
         if (hooks.length === 0 || isForDeployment(object)) continue;
         yield {
           path,
-          message: `the ${object.kind} ${object.metadata.name} of ${name} never runs, because it is a hook for Helm's ${hooks.join(" and ")}`,
-          hint: "Disable the hook in the chart's values, and do its work manually when needed.",
+          message: `the ${object.kind} ${object.metadata.name} of ${name} never runs, because it is a Helm hook for ${hooks.join(" and ")}`,
+          hint: "Disable the hook in the chart's values, and run its task manually when needed.",
         };
       }
     }

@@ -28,7 +28,7 @@ describe("package-pods", () => {
   it.each([
     ["root", { container: { securityContext: undefined } }, ["allowPrivilegeEscalation", "capabilities"]],
     ["the pod's own user", { pod: { securityContext: { runAsUser: 0 } } }, ["runAsNonRoot", "root", "seccompProfile"]],
-    ["the node's network", { pod: { hostNetwork: true } }, ["namespaces of the node"]],
+    ["the node's network", { pod: { hostNetwork: true } }, ["host namespaces"]],
     ["a folder of the node", { pod: { volumes: [{ name: "logs", hostPath: { path: "/var/log" } }] } }, ["logs"]],
     [
       "an init container",

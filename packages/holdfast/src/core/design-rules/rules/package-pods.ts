@@ -26,7 +26,7 @@ export const packagePods: DesignRule = {
 const SOUND_POD = { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } };
 const SOUND_CONTAINER = { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } };
 
-/** Returns the pods of components as changed by patches. The rest of each pod complies. */
+/** Returns the pods of components as changed by patches. The unpatched parts already comply with the standard. */
 function* patchedPods({ application }: Fleet): Iterable<Pick<PackageWorkload, "path" | "title" | "pod">> {
   for (const [index, { name, patch }] of application.components.entries()) {
     const spec = patch?.pod?.spec as Partial<PodSpec> | undefined;
@@ -37,19 +37,17 @@ function* patchedPods({ application }: Fleet): Iterable<Pick<PackageWorkload, "p
         : container,
     );
     const pod = { ...spec, containers, securityContext: { ...SOUND_POD, ...spec.securityContext } };
-    yield { path: ["application", "components", index, "patch", "pod"], title: `the patched pod of ${name}`, pod };
+    yield { path: ["application", "components", index, "patch", "pod"], title: `the patched component ${name}`, pod };
   }
 }
 
-/** Reasons for a namespace with the restricted standard to reject a pod: https://kubernetes.io/docs/concepts/security/pod-security-standards/ */
+/** Returns the pod's violations of the restricted standard: https://kubernetes.io/docs/concepts/security/pod-security-standards/ */
 function refusals(pod: PodSpec): readonly string[] {
   const containers = [...(pod.initContainers ?? []), ...pod.containers];
   const some = (isWrong: (container: Container) => boolean, text: string) => (containers.some(isWrong) ? [text] : []);
   const hostPath = (pod.volumes ?? []).find((volume) => volume.hostPath !== undefined);
   return [
-    ...(pod.hostNetwork === true || pod.hostPID === true || pod.hostIPC === true
-      ? ["it uses namespaces of the node"]
-      : []),
+    ...(pod.hostNetwork === true || pod.hostPID === true || pod.hostIPC === true ? ["it uses host namespaces"] : []),
     ...(hostPath === undefined ? [] : [`the volume ${hostPath.name} is a hostPath`]),
     ...some(({ securityContext }) => securityContext?.privileged === true, "it is privileged"),
     ...some(

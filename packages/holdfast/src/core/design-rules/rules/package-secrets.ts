@@ -7,7 +7,7 @@ export const packageSecrets: DesignRule = {
   severity: "error",
   requirements: ["R94", "R120"],
   asks: "Packages, patches and arguments contain no plain-text secrets. They refer to Secrets in the clusters.",
-  why: "Rendered manifests are stored in Git. And a chart that generates a password generates a different one for each deployment and site.",
+  why: "Rendered manifests are stored in Git. Also, a chart that generates a password creates a different one for each deployment and site.",
   *check(fleet) {
     for (const { path, name, objects } of packageObjects(fleet)) {
       for (const object of objects) {

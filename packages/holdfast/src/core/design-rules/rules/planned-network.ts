@@ -45,7 +45,7 @@ function* checkSite({ name, network, platform }: HubSite, peer: string | undefin
     yield {
       path: [...path, "addressSpaces"],
       severity: "warning",
-      message: `${name} has a link to ${peer} but no address space, so the link can't route`,
+      message: `${name} has a link to ${peer} but no address space, so traffic can't be routed over the link`,
       hint: `Set addressSpaces to the range of the virtual network, which contains ${nodeSubnet.range}.`,
     };
   }

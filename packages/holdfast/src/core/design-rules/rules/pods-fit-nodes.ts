@@ -12,7 +12,7 @@ const GIB = 2 ** 30;
  */
 const NODE_RESERVE = { millicores: 500, bytes: 1.25 * GIB };
 
-/** If less than this share of both cores and memory is used, with every autoscaler at its maximum, the nodes are too large. */
+/** Nodes are oversized if pods request less than this share of both cores and memory, even with every autoscaler at its maximum. */
 const FAR_OVERSIZED = 0.1;
 
 export const podsFitNodes: DesignRule = {

@@ -9,7 +9,7 @@ export const policyServed: DesignRule = {
   severity: "error",
   requirements: ["R31", "R106"],
   asks: "With `provider: holdfast-dns`, the policy is priority, weighted or multi-value.",
-  why: "holdfast's DNS servers don't evaluate the client's location. With a policy that depends on it, users could be sent to a site that the policy excludes for them.",
+  why: "holdfast's DNS servers don't evaluate the client's location. With a location-based policy, users could be sent to the wrong site.",
   example: {
     broken: "policy: { kind: geographic, regions: { seattle: [US] }, world: portland }",
     fixed: "policy: { kind: priority, order: [seattle, portland] }",

@@ -3,15 +3,15 @@ import { hasPrivateApi, hubSitesOf, internalApiAddressOf, publicNameOf } from ".
 import { mayBePublic, parseIpv4 } from "../../spec/index.ts";
 import type { DesignRule, Path, Violation } from "../rule.ts";
 
-/** Addresses of AKS Engine's API servers and their load balancers. */
+/** Port of AKS Engine's API servers and their load balancers. */
 const API_PORT = 443;
 
 export const privateApi: DesignRule = {
   id: "private-api",
   severity: "error",
   requirements: ["R22", "R66", "R67", "R135"],
-  asks: "The fleet file has the address where AKS Engine provides the Kubernetes API: port 443, and for a private API the internal load balancer.",
-  why: "A private cluster has no public address. Its API is only reachable at the internal load balancer, which has the eleventh address of the control plane.",
+  asks: "The Kubernetes API address in the fleet file matches what AKS Engine creates: port 443 and, for a private API, the internal load balancer.",
+  why: "A private cluster has no public address. Its API is only reachable at the internal load balancer, which uses the eleventh address of the control plane's range.",
   example: { broken: "kubernetesApi: 10.100.1.224:6443", fixed: "kubernetesApi: 10.100.1.239:443" },
   *check(fleet) {
     for (const { site, index } of hubSitesOf(fleet)) {

@@ -6,7 +6,7 @@ export const protectedLinks: DesignRule = {
   severity: "error",
   requirements: ["R5", "R64", "R65"],
   asks: "Replication between sites uses a VPN or a private line. Only MongoDB may cross the Internet, with TLS and public addresses.",
-  why: "Operators of networks between the sites can read and change everything that isn't encrypted.",
+  why: "Anyone who runs a network between the sites can read and modify unencrypted traffic.",
   example: {
     broken: "- { between: [seattle, portland], kind: public, latency: 4ms, bandwidth: 200Mbps }",
     fixed: "- { between: [seattle, portland], kind: vpn, latency: 4ms, bandwidth: 200Mbps }",

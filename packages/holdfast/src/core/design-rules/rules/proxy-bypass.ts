@@ -59,7 +59,7 @@ function* checkProxy({ name, network }: Member, proxy: Proxy, path: Path): Itera
     yield {
       path: [...path, "proxy"],
       severity: "warning",
-      message: `${name} has no proxy for HTTPS, so pulling images and charts and signing in bypass it`,
+      message: `${name} has no proxy for HTTPS, so image pulls, chart downloads and sign-ins bypass the proxy`,
       hint: "Set https: to the same address, if the proxy supports both.",
     };
   }

@@ -63,7 +63,7 @@ describe("recovery-objective (R18, R83, R97)", () => {
     const text = exampleText("ratings", [["  ttl: 1s", "  ttl: 30s"]]);
     const parsed = unwrap(parseFleetDocument(text, "holdfast.yaml"));
     const [finding] = analyzeDesign(parsed, { today: "2027-01-01", rules: [recoveryObjective] });
-    expect(finding?.hint).toBe('The largest part is "DNS answers expire in resolvers": 30s (traffic.ttl).');
+    expect(finding?.hint).toBe('The largest part is "cached DNS answers expire": 30s (traffic.ttl).');
     expect(finding?.message).toBe(
       "if the VPN between seattle and portland fails, and in 3 other cases, recovery of writes of ratings-db takes 32.7s, but the objective is 5s",
     );

@@ -7,7 +7,7 @@ export const recoveryObjective: DesignRule = {
   severity: "error",
   requirements: ["R18", "R83", "R97"],
   asks: "After any single failure, the application is available again within `objectives.rto`, and loses no more data than `objectives.rpo` allows.",
-  why: "Recovery time depends on the configuration: leases, probes, the time that resolvers cache an answer, and which replicas a commit waits for.",
+  why: "Recovery time depends on the configuration: leases, probes, the DNS TTL, and which replicas a commit waits for.",
   example: { broken: "ttl: 30s", fixed: "ttl: 1s" },
   *check(_fleet, { faults }) {
     const { recovery } = faults();
@@ -49,9 +49,9 @@ function violation(estimate: RecoveryEstimate, others: number, what: "rto" | "rp
 
 function hint(term: RecoveryTerm | undefined, needs: RecoveryEstimate["needs"]): string {
   if (needs === "operator")
-    return "Writes continue only after an operator has removed the votes of the lost members. Add data at a third site, or set an objective that allows manual action. See majority-writes.";
+    return "Writes continue only after an operator has removed the votes of the lost members. Add data at a third site, or set an objective that leaves time for manual recovery. See majority-writes.";
   if (needs !== undefined)
-    return "The fleet has no replacement for it, so recovery takes as long as the repair. See single-point-of-failure.";
+    return "This component has no spare, so recovery takes as long as the repair. See single-point-of-failure.";
   if (term === undefined) return "Change the objective to what the design can achieve.";
   return `The largest part is "${term.name}": ${formatDuration(term.ms)} (${term.from}).`;
 }

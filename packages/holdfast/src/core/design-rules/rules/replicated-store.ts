@@ -29,7 +29,7 @@ export const replicatedStore: DesignRule = {
           path: [...path, "durability"],
           severity: "error",
           message: `acknowledged writes to ${store.name} can be lost, because commits don't wait for another site, but the RPO is 0s`,
-          hint: "Use durability: replicated, or allow an RPO of some seconds.",
+          hint: "Use durability: replicated, or allow an RPO of a few seconds.",
           related: [{ path: ["objectives", "rpo"], message: "the objective" }],
         };
       }

@@ -12,7 +12,7 @@ export const retiredComponent: DesignRule = {
   severity: "warning",
   requirements: ["R34", "R141"],
   asks: "The fleet uses no components that their maintainers have retired.",
-  why: "Vulnerabilities that are found later aren't fixed, and the ingress controller is directly reachable for users.",
+  why: "A retired component gets no security fixes, and the ingress controller is directly exposed to users.",
   example: { broken: "ingressController: ingress-nginx", fixed: "ingressController: f5-nginx" },
   *check({ application, traffic: { ingressController } }) {
     const retired = RETIRED[ingressController];

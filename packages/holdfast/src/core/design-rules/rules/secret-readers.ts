@@ -14,7 +14,7 @@ export const secretReaders: DesignRule = {
   id: "secret-readers",
   severity: "warning",
   requirements: ["R94", "R110", "R119"],
-  asks: "No group has a built-in role of Kubernetes that can read Secrets. Operators of the application use holdfast-operator.",
+  asks: "No group has a built-in Kubernetes role that can read Secrets. Operators of the application use holdfast-operator.",
   why: "These Secrets contain the passwords of the databases. With them, users can change any data, and act as the application.",
   example: {
     broken: "roles: [{ plane: kubernetes, role: admin }]",
@@ -28,7 +28,7 @@ export const secretReaders: DesignRule = {
         const path: Path = ["access", "groups", index, "roles", position, "role"];
         yield {
           path,
-          message: `${[name, ...includes].join(", with ")} ${does}, because of the role ${role}`,
+          message: `${name}${includes.length === 0 ? "" : ` (including ${includes.join(", ")})`} ${does}, because of the role ${role}`,
           hint: "Use holdfast-operator (reads logs, drains nodes, restarts pods) or holdfast-viewer. Use the pipeline for other changes, and the administrator's kubeconfig in emergencies.",
         };
       }

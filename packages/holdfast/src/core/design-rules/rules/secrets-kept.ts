@@ -17,7 +17,7 @@ export const secretsKept: DesignRule = {
     if (kind !== "kubernetes" && vault === undefined) {
       yield {
         path: [...path, "vault"],
-        message: `secrets are stored in ${kind === "azure-key-vault" ? "Azure Key Vault" : "HashiCorp Vault"}, but its name is missing`,
+        message: `secrets are stored in ${kind === "azure-key-vault" ? "Azure Key Vault" : "HashiCorp Vault"}, but no vault is named`,
         hint: kind === "azure-key-vault" ? "Set `vault` to its name." : "Add vault: https://...",
       };
     }

@@ -5,7 +5,7 @@ export const sharedDirectory: DesignRule = {
   severity: "advice",
   requirements: ["R86", "R87", "R113", "R117"],
   asks: "All Hubs use the same directory, and each cluster can also be accessed without it.",
-  why: "Groups can't have members from two directories. And if a single directory fails, operators can't sign in anywhere, so they need another way, such as an SSH key.",
+  why: "Groups can't have members from two directories. But if the shared directory fails, operators can't sign in anywhere, so they need a fallback such as an SSH key.",
   example: { broken: "identity: adfs", fixed: "identity: azure-ad" },
   *check({ sites }) {
     const hubs = sites.flatMap((site, index) =>

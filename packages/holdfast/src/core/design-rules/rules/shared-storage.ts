@@ -19,7 +19,7 @@ export const sharedStorage: DesignRule = {
       if (storage.className === undefined || !SHARED_CLASS.test(storage.className)) continue;
       yield {
         path: ["stores", index, "storage", "className"],
-        message: `${name} is slow and may be corrupted, because ${storage.className} looks like a file share`,
+        message: `${name} may be slow or get corrupted, because ${storage.className} looks like a file share`,
         hint: "Use a storage class with disks (ReadWriteOnce), for example managed-standard.",
       };
     }

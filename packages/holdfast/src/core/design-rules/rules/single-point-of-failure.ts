@@ -9,7 +9,7 @@ export const singlePointOfFailure: DesignRule = {
   id: "single-point-of-failure",
   severity: "error",
   requirements: ["R15", "R18", "R102", "R104"],
-  asks: "No single failure prevents users from reading or writing, a site from taking over, or a deployment.",
+  asks: "No single failure prevents reads, writes, failover or deployments.",
   why: "If a component without a spare fails, users wait until it is repaired.",
   example: { broken: "dataCentre: seattle-1", fixed: "dataCentre: portland-1" },
   *check({ sites, links, witness }, { faults }) {
@@ -44,8 +44,8 @@ export const singlePointOfFailure: DesignRule = {
 const NO_COMPONENT = {} as FaultComponent;
 
 /**
- * A failover between two sites needs the whole other site and the witness. That is by design, and not reported, nor is the connection
- * to the witness. Anything between the sites or shared by them is reported.
+ * A failover between two sites needs the whole other site, the witness and the link to the witness. That is by design,
+ * so they aren't reported. Components between the sites or shared by them are.
  */
 function isBesideSites({ kind, site }: FaultComponent): boolean {
   return site === undefined && kind !== "data-centre" && kind !== "cloud-region" && kind !== "hub";
@@ -85,7 +85,7 @@ function severityOf(
 }
 
 const BY_HAND_HINT =
-  "Add members with data at a third site. Otherwise set an `objectives.rto` that allows manual action, and practise it: see majority-writes.";
+  "Add members with data at a third site. Otherwise set an `objectives.rto` that leaves time for manual recovery, and practise it: see majority-writes.";
 
 const WORDS: Readonly<Record<Capability, string>> = {
   "serve-reads": "users can't read",
@@ -104,12 +104,12 @@ function hintFor({ kind, distributed, figures }: FaultComponent): string {
     case "cloud-region":
     case "hub":
     case "site":
-      return "Distribute sites, witness and the members of each store so that any one location can fail.";
+      return "Spread the sites, the witness and each store's members so that the fleet survives the loss of any one location.";
     case "link":
     case "vpn-gateway":
       return "Without this link, the standby falls behind. Monitor the link and repair it quickly, or add a third site with the data.";
     case "registry":
-      return "Running pods aren't affected, but new ones can't pull images. Mirror the images at each site, or accept that pods can't be moved meanwhile.";
+      return "Running pods aren't affected, but new ones can't pull images. Mirror the images at each site, or accept that pods can't be rescheduled during the outage.";
     case "identity-provider":
       return "Existing sessions continue for a while. Keep emergency credentials that don't depend on it.";
     case "secrets-store":
@@ -117,7 +117,7 @@ function hintFor({ kind, distributed, figures }: FaultComponent): string {
     case "repository":
     case "agent-pool":
     case "certificate-issuer":
-      return "Prepare to deploy once without it: keep a copy of the repository and the rendered files, and decide who may run their scripts manually (pipelines/<site>/).";
+      return "Be ready to deploy without it: keep a copy of the repository and the rendered files, and decide who may run their scripts manually (pipelines/<site>/).";
     case "backup-target":
       return "Add a second target.";
     default:

@@ -5,7 +5,7 @@ export const siteAddresses: DesignRule = {
   severity: "advice",
   requirements: ["R32", "R65", "R67", "R106"],
   asks: "The file contains the addresses of each site: for users, and for the controllers and databases of other sites.",
-  why: "A design can be checked before the network exists. But rendering and DNS need the addresses, so plan them next.",
+  why: "A design can be checked before the network exists. However, rendering and DNS need the addresses, so plan them next.",
   *check({ sites, witness, stores }) {
     const missing: { path: Path; name: string; key: string; why: string }[] = [];
     const leased = stores.some((store) => store.engine === "postgresql" && store.sites.length > 1);

@@ -5,7 +5,7 @@ export const spareReplica: DesignRule = {
   id: "spare-replica",
   severity: "warning",
   requirements: ["R102", "R129"],
-  asks: "Components that others use have at least two replicas at each site, and a readiness probe.",
+  asks: "Components that serve requests have at least two replicas at each site, and a readiness probe.",
   why: "A single replica is unavailable during each reboot and update. Without a readiness probe, requests are sent to replicas that aren't ready.",
   *check(fleet) {
     for (const [index, component] of fleet.application.components.entries()) {

@@ -31,7 +31,7 @@ export const steeringInTime: DesignRule = {
       yield {
         path,
         message: `users stay at a failed site for ${formatDuration(movedMs)}, but the RTO is ${formatDuration(rtoMs)}: ${fall} probes every ${formatDuration(intervalMs)}, a timeout of ${formatDuration(timeoutMs)}, and DNS answers cached for ${traffic.ttlSeconds}s`,
-        hint: "Shorten the interval of probes, or traffic.ttl.",
+        hint: "Shorten the probe interval or traffic.ttl.",
         related: [{ path: ["objectives", "rto"], message: "the objective" }],
       };
     }

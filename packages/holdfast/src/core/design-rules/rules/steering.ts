@@ -5,7 +5,7 @@ export const steering: DesignRule = {
   id: "steering",
   severity: "warning",
   requirements: ["R31", "R103", "R105", "R106"],
-  asks: "The traffic policy includes every site, covers all users, and has an alternative for each site.",
+  asks: "The traffic policy includes every site, covers all users, and has a fallback for each site.",
   why: "A site that isn't in the policy never gets users, even if the others fail.",
   example: {
     broken: "policy: { kind: priority, order: [seattle] }",
@@ -72,7 +72,7 @@ function* checkSimple(policy: SimpleTrafficPolicy, path: Path, { sites }: Fleet)
     yield {
       path: [...path, "maxAnswers"],
       severity: "advice",
-      message: "clients have no alternative if a site fails, because each answer contains only one address",
+      message: "clients have no fallback if a site fails, because each answer contains only one address",
       hint: "Use maxAnswers: 2 or more.",
     };
   }

@@ -18,7 +18,7 @@ export const subscriptionQuotas: DesignRule = {
   id: "subscription-quotas",
   severity: "error",
   requirements: ["R42", "R49", "R56", "R91"],
-  asks: "The quotas of a subscription are enough for all its clusters, including the extra worker during upgrades and the disks of etcd.",
+  asks: "The quotas of a subscription are enough for all its clusters, including the extra worker during upgrades and the etcd disks.",
   why: "A deployment that exceeds a quota fails half-way. An upgrade that can't add its extra worker doesn't start, so security fixes are delayed.",
   example: { broken: "managedDiskGiB: 1024", fixed: "managedDiskGiB: 2048" },
   *check(fleet) {

@@ -6,7 +6,7 @@ export const trafficManager: DesignRule = {
   id: "traffic-manager",
   severity: "error",
   requirements: ["R31", "R32", "R33", "R53", "R59", "R105", "R106"],
-  asks: "With Azure Traffic Manager, every site is reachable from the Internet, and probe and policy use supported settings.",
+  asks: "With Azure Traffic Manager, every site is reachable from the Internet, and the probe and policy use supported settings.",
   why: "Traffic Manager probes from the Internet and rejects private addresses. A Hub's public address may be visible only on the intranet.",
   example: {
     broken: "probe: { path: /healthz, interval: 5s, timeout: 5s, fall: 3, rise: 1 }",
@@ -48,7 +48,7 @@ function* checkEndpoints({ sites, traffic }: Fleet): Iterable<Violation> {
   }
 }
 
-/** Interval 10 s or 30 s; timeout 5-9 s or 5-10 s; 0-9 tolerated failures. */
+/** Traffic Manager supports an interval of 10 s (timeout 5-9 s) or 30 s (timeout 5-10 s), and 0-9 tolerated failures. */
 function* checkProbe({ traffic: { probe } }: Fleet): Iterable<Violation> {
   const path = ["traffic", "probe"];
   const seconds = probe.intervalMs / 1_000;
@@ -102,7 +102,7 @@ function* checkPolicy({ traffic: { policy } }: Fleet): Iterable<Violation> {
       yield {
         path: at,
         severity: "warning",
-        message: "if a region's endpoint is down, Traffic Manager sends its users nowhere else",
+        message: "if a region's endpoint is down, Traffic Manager doesn't send its users to another site",
         hint: "Use kind: nested with by: geographic, and a child with several sites for each region.",
       };
     }

@@ -4,7 +4,7 @@ import { suggest } from "../../spec/index.ts";
 import type { Store } from "../../spec/index.ts";
 import type { DesignRule, Path, Violation } from "../rule.ts";
 
-/** Minimum of Kubernetes for a control-plane node: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/ */
+/** Kubernetes' minimum for a control-plane node: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/ */
 const CONTROL_PLANE_VCPUS_MIN = 2;
 
 export const vmSizesRule: DesignRule = {
@@ -51,7 +51,7 @@ function* checkControlPlane(site: HubSite, path: Path): Iterable<Violation> {
   }
 }
 
-/** Sizes with the same number of cores. */
+/** Sizes with premium disks, by number of cores. */
 const PREMIUM: Readonly<Record<number, string>> = {
   4: "Standard_DS3_v2",
   8: "Standard_DS4_v2",
@@ -80,7 +80,7 @@ function* checkWorkers(site: HubSite, volumes: number, path: Path): Iterable<Vio
       yield {
         path: [...at, "vmSize"],
         severity: "warning",
-        message: `if one worker of ${site.name} is down, the others can't attach all volumes: each node would need ${disks} disks of its own and ${volumesPerNode} of the ${volumes} volumes of stores, but ${size.name} supports ${size.dataDisksMax}`,
+        message: `if one worker of ${site.name} is down, the others can't attach all volumes: each node would need ${disks} data disks and ${volumesPerNode} of the ${volumes} store volumes, but ${size.name} supports ${size.dataDisksMax}`,
         hint: "Use more workers, a larger size, or fewer data disks.",
       };
     }

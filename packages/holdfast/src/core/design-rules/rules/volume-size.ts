@@ -9,8 +9,8 @@ export const volumeSize: DesignRule = {
   id: "volume-size",
   severity: "warning",
   requirements: ["R82"],
-  asks: "The volume of a PostgreSQL store has at least 4 GiB, to leave enough space for the write-ahead log.",
-  why: "The primary keeps changes for a disconnected standby in a quarter of its volume. If that isn't enough, the standby must copy all data again, and the store has one replica less until then.",
+  asks: "The volume of a PostgreSQL store is at least 4 GiB, to leave enough space for the write-ahead log.",
+  why: "The primary uses up to a quarter of its volume to keep WAL for a disconnected standby. If that isn't enough, the standby must copy all data again, and the store is short of one replica until it finishes.",
   example: { broken: "storage: { size: 1Gi }", fixed: "storage: { size: 10Gi }" },
   *check(fleet) {
     for (const [index, store] of fleet.stores.entries()) {
@@ -20,7 +20,7 @@ export const volumeSize: DesignRule = {
       const keptMib = Math.floor(bytes / 4 / 2 ** 20);
       yield {
         path: ["stores", index, "storage", "size"],
-        message: `${store.name} can keep only ${keptMib} MiB of changes for a disconnected standby, because its volume has ${store.storage.size}; after that, the standby must copy all data again`,
+        message: `${store.name} can keep only ${keptMib} MiB of changes for a disconnected standby, because its volume is only ${store.storage.size}; after that, the standby must copy all data again`,
         hint: "Use at least 4Gi, and twice the size of the data.",
       };
     }

@@ -45,7 +45,7 @@ function* checkLeaseVotes({ sites, witness }: Fleet): Iterable<Violation> {
     hint:
       witness === undefined
         ? "Add a witness at a third location. It votes, but doesn't run the application."
-        : "Distribute sites and witness over three data centres.",
+        : "Spread the sites and the witness across three data centres.",
   };
 }
 

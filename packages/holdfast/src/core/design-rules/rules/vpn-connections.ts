@@ -7,7 +7,7 @@ export const vpnConnections: DesignRule = {
   id: "vpn-connections",
   severity: "error",
   requirements: ["R64", "R65"],
-  asks: "Two Azure Stack Hubs, or a Hub and another location, are connected by one VPN connection, and the Hub supports the total number of its connections.",
+  asks: "Two Azure Stack Hubs, or a Hub and another location, are connected by one VPN connection, and no Hub exceeds its connection limit.",
   why: "All VPN gateways of a Hub share one public address, so the other end can't distinguish their connections: the second one never works.",
   example: {
     broken: "portalUrl: https://portal.seattle.hub.bank.example/",

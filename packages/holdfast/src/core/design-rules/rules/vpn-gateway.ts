@@ -7,8 +7,8 @@ export const vpnGateway: DesignRule = {
   id: "vpn-gateway",
   severity: "error",
   requirements: ["R64", "R65", "R72"],
-  asks: "A site on Azure Stack Hub with a VPN link has a VPN gateway of a supported size, in its own subnet that is large enough.",
-  why: "The link needs the gateway, and neither its subnet nor its size can be changed without deleting it.",
+  asks: "A site on Azure Stack Hub with a VPN link has a VPN gateway of a supported size, in a dedicated subnet that is large enough.",
+  why: "The link needs the gateway, and changing its subnet or size means deleting and recreating it.",
   example: { broken: "gatewaySubnet: 10.100.1.224/27", fixed: "gatewaySubnet: 10.100.255.224/27" },
   *check({ sites, links }) {
     const linked = new Map<string, number>();

@@ -1,4 +1,5 @@
-import type { Component, Fleet } from "../fleet.ts";
+import type { Component } from "../application.ts";
+import type { Fleet } from "../fleet.ts";
 import { primaryStoreOf } from "../primary-store.ts";
 import { longestGapMs } from "../schedule.ts";
 import { isIpv4 } from "../addresses.ts";
@@ -179,7 +180,7 @@ function* checkExposures({ application, traffic }: Fleet, at: At): Iterable<Cont
   }
 }
 
-/** Ports that bypass the ingress controller share its address, perhaps also with the DNS server. */
+/** Ports that bypass the ingress controller share its address. The DNS server may use that address, too. */
 function* checkOpenPorts({ application, sites }: Fleet, at: At): Iterable<Contradiction> {
   const taken = new Map<number, string>([80, 443].map((port) => [port, "the ingress controller"]));
   if (sites.some(({ addresses: { dns, ingress } }) => dns !== undefined && dns.host === ingress?.host))

@@ -60,14 +60,14 @@ function* checkLinks({ links }: Fleet): Iterable<Contradiction> {
   const first = new Map<string, number>();
   for (const [index, { between }] of links.entries()) {
     const path: Path = ["links", index, "between"];
-    if (between[0] === between[1]) yield { path, message: "a link must connect two different places" };
+    if (between[0] === between[1]) yield { path, message: "a link must connect two different sites" };
     const pair = between.toSorted().join(" ");
     const earlier = first.get(pair);
     if (earlier === undefined) first.set(pair, index);
     else
       yield {
         path,
-        message: "there is already a link between these two places",
+        message: "there is already a link between these two sites",
         other: { path: ["links", earlier, "between"], message: "the first link" },
       };
   }
@@ -99,7 +99,7 @@ function* checkBackups({ backups }: Fleet): Iterable<Contradiction> {
       yield {
         path: ["backups", index],
         message: "the backup has no target",
-        hint: "Add sites under `targets`, or other places under `external`.",
+        hint: "Add sites under `targets`, or other targets under `external`.",
       };
     }
   }

@@ -1,4 +1,5 @@
-import type { Fleet, MongodbStore, PostgresqlStore, Store } from "../fleet.ts";
+import type { Fleet } from "../fleet.ts";
+import type { MongodbStore, PostgresqlStore, Store } from "../stores.ts";
 import { ownedParameter } from "../postgresql-parameters.ts";
 import { checkResources } from "./application.ts";
 import type { Contradiction } from "./contradiction.ts";
@@ -31,7 +32,7 @@ function* checkBackups({ backups, stores }: Fleet): Iterable<Contradiction> {
       if (lockDays === undefined || (kind === "s3" && !isMongodb)) continue;
       yield {
         path: ["backups", index, "external", position, "lockDays"],
-        message: "holdfast can lock only backups of a PostgreSQL store in S3",
+        message: "holdfast can lock only PostgreSQL backups that are stored in S3",
         hint: "Remove lockDays, and protect the backups in the storage service.",
       };
     }
@@ -75,7 +76,7 @@ function* checkMembers(store: MongodbStore, index: number, { witness }: Fleet): 
       yield {
         path: [...path, "site"],
         message: "a member at the witness must be an arbiter, because the witness stores no data",
-        hint: "Set role: arbiter, or make this place a site.",
+        hint: "Set role: arbiter, or turn the witness into a site.",
       };
     }
     if (member.role === "arbiter" && member.priority !== 0) {

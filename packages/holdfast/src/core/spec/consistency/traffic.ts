@@ -1,5 +1,6 @@
 import { isInZone } from "../exposure.ts";
-import type { Fleet, TrafficPolicy } from "../fleet.ts";
+import type { Fleet } from "../fleet.ts";
+import type { TrafficPolicy } from "../traffic.ts";
 import type { Contradiction } from "./contradiction.ts";
 
 type Path = (string | number)[];

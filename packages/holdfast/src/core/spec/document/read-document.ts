@@ -16,7 +16,7 @@ export interface DocumentLimits {
   readonly problems: number;
 }
 
-/** Much more than a fleet of a thousand sites needs. Larger files are errors or attacks. */
+/** These limits far exceed what a fleet of a thousand sites needs. A larger file is a mistake or an attack. */
 export const documentLimits: DocumentLimits = {
   characters: 4_000_000,
   depth: 40,
@@ -27,8 +27,8 @@ export const documentLimits: DocumentLimits = {
 };
 
 /**
- * Parses YAML 1.2 (which includes JSON) into plain data. Never throws, and takes limited time: size, depth and aliases are checked before building
- * the data, because the YAML library does that recursively.
+ * Parses YAML 1.2 (which includes JSON) into plain data. Never throws, and runs in bounded time: size, depth and
+ * aliases are checked before building the data, because the YAML library does that recursively.
  */
 export function readDocument(text: string, file: string): Result<SourceDocument, readonly Problem[]> {
   if (text.length > documentLimits.characters) {
@@ -48,7 +48,7 @@ export function readDocument(text: string, file: string): Result<SourceDocument,
   // Duplicate keys are checked below, because the library compares each key with all others of its map.
   const [document, second] = new Composer({ uniqueKeys: false, logLevel: "silent" }).compose(tokens.value);
   if (document === undefined || document.contents === null) {
-    const hint = "Create a file with comments: holdfast init";
+    const hint = "To create a commented example, run: holdfast init";
     return err([{ code: "document-empty", message: "the file is empty", hint, at: at(0) }]);
   }
   if (document.errors.length > 0) {

@@ -74,7 +74,7 @@ const probe = z
     failureThreshold: s
       .integer(1, 100)
       .prefault(3)
-      .meta({ description: "Consecutive failures until the probe fails." }),
+      .meta({ description: "Number of consecutive failures after which the probe counts as failed." }),
     initialDelay: s.wholeSeconds(0, 3_600).prefault("0s").meta({ description: "Delay before the first probe." }),
   })
   .refine(({ protocol, path }) => (protocol === "http") === (path !== undefined), {
@@ -87,7 +87,7 @@ const secretReference = z
     env: s
       .line()
       .regex(/^[A-Za-z_][A-Za-z0-9_]*$/, { error: "expected the name of an environment variable" })
-      .meta({ description: "Environment variable." }),
+      .meta({ description: "Name of the environment variable." }),
     secret: s.objectName().meta({ description: "Name of the Kubernetes Secret." }),
     key: s
       .line()
@@ -104,7 +104,7 @@ const exposedPath = z
     [
       s.httpPath().transform((path) => ({ path, match: "prefix" as const })),
       z.strictObject({
-        path: s.httpPath().meta({ description: "Path." }),
+        path: s.httpPath().meta({ description: "URL path." }),
         match: s
           .choice(["prefix", "exact"])
           .prefault("prefix")
@@ -133,15 +133,17 @@ const texts = (description: string) => z.record(z.string(), s.lines(100_000)).ex
 
 const patch = z
   .strictObject({
-    pod: patchOf("pod", "volumes, init containers, sidecars, a command").meta({ description: "For the pods." }),
-    ingress: patchOf("Ingress", "further hosts, a default backend").meta({
-      description: "For the Ingress, for example annotations that set the maximum request size.",
+    pod: patchOf("pod", "volumes, init containers, sidecars, a command").meta({
+      description: "Patch for the component's pods.",
+    }),
+    ingress: patchOf("Ingress", "additional hosts, a default backend").meta({
+      description: "Patch for the Ingress, for example annotations that set the maximum request size.",
     }),
   })
   .meta({
     id: "Patch",
     description:
-      "Kubernetes fields that this file has no key for, merged like `kubectl patch --type strategic`: list items are matched by name, and `null` removes a field.",
+      "Kubernetes fields that the fleet file doesn't cover, merged like `kubectl patch --type strategic`: list items are matched by name, and `null` removes a field.",
   });
 
 const jobCommand = {
@@ -166,7 +168,9 @@ const cronJob = z
   .strictObject({
     name: s
       .label()
-      .max(52, { error: "expected a name of at most 52 characters, because Kubernetes adds the time of each run" })
+      .max(52, {
+        error: "expected a name of at most 52 characters, because Kubernetes appends a timestamp to each job's name",
+      })
       .meta({ description: "Name of the Kubernetes CronJob." }),
     schedule: s.cron().meta({ description: 'Schedule, for example "0 6 * * 1-5".' }),
     timeZone: s.timeZone().prefault("Etc/UTC").meta({ description: "Time zone of the schedule." }),
@@ -178,7 +182,7 @@ const cronJob = z
       .prefault("primary")
       .meta({
         description:
-          "Sites where it runs. `primary`: only the site of the primary, also after a failover. The store is the first PostgreSQL store in `connectsTo`.",
+          "Sites where the job runs. With `primary`, it runs only at the primary's site, and moves with the primary after a failover. The store is the first PostgreSQL store in `connectsTo`.",
       }),
   })
   .refine(namesProgram, NO_PROGRAM)
@@ -216,7 +220,7 @@ const component = z
           .meta({ description: "The other probes start after this one has succeeded once." }),
       })
       .prefault({})
-      .meta({ description: "Health checks by Kubernetes." }),
+      .meta({ description: "Kubernetes health checks." }),
     configuration: z
       .record(
         z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, { error: "expected the name of an environment variable" }),
@@ -268,7 +272,7 @@ const component = z
     terminationGrace: s
       .wholeSeconds(0, 3_600)
       .prefault("30s")
-      .meta({ description: "Time to shut down after SIGTERM." }),
+      .meta({ description: "Time allowed for shutdown after SIGTERM." }),
     migration: migration.exactOptional(),
     cronJobs: z.array(cronJob).prefault([]).meta({ description: "Scheduled jobs of the component." }),
     patch: patch.exactOptional(),

@@ -8,7 +8,7 @@ const WHOLE = "expected availability, or mtbf and mttr together";
 /** A single shape with optional keys instead of a union, so that errors point to a misspelt key instead of the whole map. */
 const figure = z
   .strictObject({
-    availability: s.percent().exactOptional().meta({ description: "Percentage of time in which it works." }),
+    availability: s.percent().exactOptional().meta({ description: "Percentage of time that the part is available." }),
     mtbf: s.duration().exactOptional().meta({ description: "Mean time between failures." }),
     mttr: s.duration().exactOptional().meta({ description: "Mean time to repair." }),
   })
@@ -33,4 +33,7 @@ export const assumptions = z
       description: "Peak CPU of the whole application at one site while all sites are up.",
     }),
   })
-  .meta({ id: "Assumptions", description: "Values for predictions, instead of holdfast's defaults." });
+  .meta({
+    id: "Assumptions",
+    description: "Inputs for the availability and capacity predictions. They override holdfast's defaults.",
+  });

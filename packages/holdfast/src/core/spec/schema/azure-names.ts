@@ -1,6 +1,6 @@
 import * as z from "zod";
 
-/** Names of Azure resources by Azure's naming rules. Otherwise, Resource Manager, AKS Engine or our scripts would reject a name, but hours later. */
+/** Enforces Azure's naming rules early. Otherwise Resource Manager, AKS Engine or our scripts would reject the name hours later. */
 function name(expected: string, pattern: RegExp) {
   const error = `expected ${expected}`;
   return z.string({ error }).regex(pattern, { error });

@@ -3,7 +3,7 @@ import * as s from "./scalars.ts";
 
 const LETS_ENCRYPT = "https://acme-v02.api.letsencrypt.org/directory";
 
-const email = () => s.mail().meta({ description: "Mail address for notifications from the certificate authority." });
+const email = () => s.mail().meta({ description: "Email address for notifications from the certificate authority." });
 const server = () =>
   s
     .url("https")
@@ -24,7 +24,7 @@ const dns01 = z
     secret: s.objectName().meta({ description: "Kubernetes Secret with credentials for changing the zone." }),
     zone: s.dnsName().exactOptional().meta({
       description:
-        "Zone for the records. Default: `traffic.zone`; with `holdfast-dns` the zone above it, because the sites' DNS servers don't support updates. They redirect `_acme-challenge.<host>` to `_acme-challenge.<host>.<zone>`.",
+        "Zone for the records. Default: `traffic.zone`; with `holdfast-dns`, its parent zone, because the sites' DNS servers don't support updates. They redirect `_acme-challenge.<host>` to `_acme-challenge.<host>.<zone>`.",
     }),
     nameserver: s.hostPort().exactOptional().meta({ description: "For rfc2136: the server that accepts updates." }),
   })
@@ -41,5 +41,5 @@ const privateCa = z
 
 /** How cert-manager proves control of the host name. */
 export const certificateSolver = z.discriminatedUnion("kind", [http01, dns01, privateCa]).meta({
-  description: "How certificates are requested. If missing, you create the ClusterIssuer yourself.",
+  description: "How certificates are requested. If you omit it, create the ClusterIssuer yourself.",
 });

@@ -39,11 +39,13 @@ export const fleetFile = z
         rto: s
           .duration()
           .exactOptional()
-          .meta({ description: "Recovery time objective: longest outage after the loss of a site." }),
+          .meta({ description: "Recovery time objective: the longest acceptable outage after a site fails." }),
         rpo: s
           .duration()
           .exactOptional()
-          .meta({ description: "Recovery point objective: most recent writes that may be lost; 0s for none." }),
+          .meta({
+            description: "Recovery point objective: the longest period of recent writes that may be lost; 0s for none.",
+          }),
       })
       .prefault({})
       .meta({

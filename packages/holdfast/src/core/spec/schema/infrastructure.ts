@@ -29,11 +29,11 @@ const azureStackHub = z
       .meta({ description: "Whether the Hub has a connection to public Azure." }),
     apiProfile: s.choice(["2020-09-01-hybrid", "2019-03-01-hybrid"]).prefault("2020-09-01-hybrid").meta({
       description:
-        "API versions that the Hub supports: 2020-09-01-hybrid since release 2102, earlier 2019-03-01-hybrid.",
+        "API versions that the Hub supports: 2020-09-01-hybrid for release 2102 and later, 2019-03-01-hybrid for earlier ones.",
     }),
     subscription: azure
       .subscription()
-      .meta({ description: "Name or ID of the subscription, with at most 50 nodes in all its clusters." }),
+      .meta({ description: "Name or ID of the subscription. Its clusters can have at most 50 nodes in total." }),
     resourceGroup: azure.resourceGroupName().meta({ description: "Resource group of the cluster." }),
     servicePrincipal: z
       .strictObject({
@@ -63,10 +63,10 @@ const azureStackHub = z
         dependencies: s
           .choice(["public", "china", "german", "usgovernment"])
           .prefault("public")
-          .meta({ description: "Azure cloud with the packages." }),
+          .meta({ description: "Azure cloud that packages are downloaded from." }),
       })
       .prefault({})
-      .meta({ description: "AKS Engine." }),
+      .meta({ description: "Settings for AKS Engine." }),
   })
   .meta({ id: "AzureStackHub", description: "An Azure Stack Hub, on which AKS Engine builds the cluster." });
 
@@ -119,7 +119,7 @@ export const cluster = z
     }),
     networkPolicy: s.choice(["calico", "azure", "antrea"]).exactOptional().meta({
       description:
-        "Plugin that enforces network policies. AKS Engine can install only `azure`, with `networkPlugin: azure`. If missing, pods can connect to all others.",
+        "Plugin that enforces network policies. AKS Engine can install only `azure`, with `networkPlugin: azure`. Without one, any pod can connect to any other.",
     }),
     controlPlane: z
       .strictObject({
@@ -271,4 +271,7 @@ export const quotas = z
     vpnConnections: count("VPN connections."),
     managedDiskGiB: count("Managed disks, in GiB."),
   })
-  .meta({ id: "Quotas", description: "Quotas of the subscription. Missing ones aren't checked." });
+  .meta({
+    id: "Quotas",
+    description: "Quotas of the subscription. Omitted quotas are compared with a Hub's defaults.",
+  });

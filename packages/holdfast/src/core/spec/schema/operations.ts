@@ -32,7 +32,7 @@ export const backup = z
         z
           .strictObject({
             name: s.label().meta({ description: "Name of the target." }),
-            kind: s.choice(["s3", "azure-blob", "nfs", "smb"]).meta({ description: "Protocol." }),
+            kind: s.choice(["s3", "azure-blob", "nfs", "smb"]).meta({ description: "Storage protocol." }),
             url: s.url("https|s3|nfs|smb").meta({ description: "Address, without credentials." }),
             hosting: hosting()
               .prefault("on-premises")
@@ -40,7 +40,7 @@ export const backup = z
             secret: s.objectName().exactOptional().meta({ description: "Kubernetes Secret with the credentials." }),
             lockDays: s.integer(1, 3_650).exactOptional().meta({
               description:
-                "Days for which no account can delete a backup. Needs PostgreSQL, and an S3 bucket with Object Lock.",
+                "Number of days during which a backup can't be deleted by any account. Needs PostgreSQL, and an S3 bucket with Object Lock.",
             }),
             encrypted: s
               .flag()
@@ -59,7 +59,7 @@ export const backup = z
             query: s.lines(4_000).min(1).meta({ description: "One SQL statement. It runs as the database's owner." }),
             expect: z
               .union([s.lines(4_000), z.number(), z.boolean()], { error: "expected a string, a number, true or false" })
-              .meta({ description: "First value of the first row." }),
+              .meta({ description: "Expected value of the first column in the first row." }),
           })
           .meta({ id: "BackupCheck" }),
       )
@@ -89,7 +89,9 @@ export const registry = z
     kind: s
       .choice(["azure-container-registry", "other"])
       .prefault("other")
-      .meta({ description: "Type of registry. With Azure's, nodes can use the cluster's identity." }),
+      .meta({
+        description: "Type of registry. With Azure Container Registry, nodes can pull with the cluster's identity.",
+      }),
     charts: s.url("oci|https").exactOptional().meta({ description: "Repository for Helm charts." }),
     images: z
       .strictObject({
@@ -105,7 +107,7 @@ export const registry = z
       .exactOptional()
       .meta({
         description:
-          "Digests of holdfast's own images, so that changed tags have no effect. `holdfast images push` prints these lines.",
+          "Digests of holdfast's own images, so that moving a tag doesn't change what runs. `holdfast images push` prints these lines.",
       }),
   })
   .meta({ id: "Registry", description: "Container registry, outside the sites." });
@@ -181,7 +183,10 @@ const group = z
       .array(
         z
           .strictObject({
-            sites: z.array(s.siteName()).exactOptional().meta({ description: "Default: every site." }),
+            sites: z
+              .array(s.siteName())
+              .exactOptional()
+              .meta({ description: "Sites where the role applies. Default: every site." }),
             plane: s
               .choice(["azure", "kubernetes"])
               .meta({ description: "`azure` or `kubernetes`: permissions in one don't include the other." }),
@@ -248,7 +253,7 @@ export const maintenance = z
       .array(
         z
           .strictObject({
-            site: s.siteName().meta({ description: "Site." }),
+            site: s.siteName().meta({ description: "Site that the window applies to." }),
             days: z
               .array(s.choice(["mo", "tu", "we", "th", "fr", "sa", "su"]))
               .min(1)
@@ -263,7 +268,7 @@ export const maintenance = z
           .meta({ id: "MaintenanceWindow" }),
       )
       .prefault([])
-      .meta({ description: "Time window for disruptive work. Windows of different sites never overlap." }),
+      .meta({ description: "Time windows for disruptive work. Windows of different sites shouldn't overlap." }),
   })
   .meta({ id: "Maintenance", description: "Updates and reboots." });
 
@@ -296,7 +301,8 @@ export const lab = z
       )
       .prefault({})
       .meta({
-        description: "Local commands for image repositories (without tags), for your own application.",
+        description:
+          "Maps the image repositories of your application (without tags) to the local commands that the lab runs instead.",
       }),
     user: z
       .strictObject({
@@ -306,12 +312,12 @@ export const lab = z
           .min(0)
           .max(1_000)
           .prefault(4)
-          .meta({ description: "Requests per second." }),
+          .meta({ description: "Reads per second." }),
         writes: z
           .array(
             z.strictObject({
-              path: s.requestPath().meta({ description: "Path." }),
-              body: jsonText().meta({ description: "JSON." }),
+              path: s.requestPath().meta({ description: "Path to send the body to." }),
+              body: jsonText().meta({ description: "Request body, as JSON text." }),
             }),
           )
           .prefault([])

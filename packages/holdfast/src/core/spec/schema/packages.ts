@@ -6,7 +6,7 @@ export const path = (expected: string) =>
   s.line(expected).regex(/^[^-\s]/, { error: `expected ${expected}, not starting with a hyphen` });
 
 const shared = {
-  name: s.label().meta({ description: "Name of the package; for a chart, of its Helm release." }),
+  name: s.label().meta({ description: "Name of the package. For a chart, this is also the Helm release name." }),
   connectsTo: z.array(z.string()).prefault([]).meta({
     description: "Components, packages and stores that its pods connect to. The network policy allows no others.",
   }),
@@ -32,7 +32,7 @@ const helm = z
       .meta({ description: "Version of the chart; required unless it is in a folder." }),
     values: z.array(path("a values file")).prefault([]).meta({
       description:
-        "Values files relative to the fleet file; later ones have priority. `${site}` is replaced by the site's name.",
+        "Values files relative to the fleet file; later ones take precedence. `${site}` is replaced by the site's name.",
     }),
   })
   .meta({ id: "HelmPackage", description: "A Helm chart, rendered with `helm template`." });

@@ -181,7 +181,7 @@ function describe(value: unknown): string | undefined {
   return value === true ? "true" : "false";
 }
 
-/** YAML reads 1.34 as a number and yes as a string. Quotes fix that. */
+/** YAML reads 1.34 as a number and true as a boolean, even where text is expected. Suggests quotes in that case. */
 function quotingHint(message: string, value: unknown): string | undefined {
   const wantsText = !/number|true or false|list|map|record|array|object/.test(message);
   return wantsText && (typeof value === "number" || typeof value === "boolean")

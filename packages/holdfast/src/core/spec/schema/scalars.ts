@@ -8,8 +8,8 @@ import * as units from "../units.ts";
 z.config({ jitless: true });
 
 /**
- * Scalar types of the file. Each error starts with "expected ..."; `problemsOfIssues` adds the actual type. Patterns are part of the JSON Schema,
- * so editors report the same errors.
+ * Scalar types of the file. Each error starts with "expected ..."; `IssueTranslator` adds the actual type. Patterns are
+ * part of the JSON Schema, so editors report the same errors.
  */
 function text(expected: string, pattern: RegExp, maxLength: number) {
   const error = `expected ${expected}`;
@@ -26,8 +26,8 @@ function shared<Schema>(build: () => Schema): () => Schema {
 }
 
 /**
- * RFC 1123: it becomes a DNS label or the name of a Kubernetes object. `constructor` is excluded, because every JavaScript object has a member of
- * that name.
+ * An RFC 1123 label, for names that become DNS labels or Kubernetes object names. `constructor` is excluded, because
+ * every JavaScript object has a member of that name.
  */
 export const label = shared(() =>
   text("a name of at most 63 lowercase letters, digits and hyphens", DNS_LABEL, 63).regex(/^(?!constructor$)/, {
@@ -61,7 +61,9 @@ export const lines = (maxLength: number) =>
 /** Text without characters that have a meaning in shells, templates or terminals. */
 export const code = (expected: string, pattern: RegExp) => text(expected, pattern, 1_000);
 
-export const mail = shared(() => text("a mail address", /^[\w.%+-]+@[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?$/, 254));
+export const mail = shared(() =>
+  text("an email address", /^[\w.%+-]+@[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?$/, 254),
+);
 
 /** A Kubernetes name that may contain dots (RFC 1123 subdomain), for example of a Secret. */
 export const objectName = shared(() =>
@@ -140,7 +142,7 @@ export const hostPort = shared(() =>
 
 export const host = shared(() => text("an IPv4 address or a DNS name", DNS_NAME, 253));
 
-/** RFC 3986, but characters with a meaning in shells or pipelines must be written as %XX. */
+/** Path characters of RFC 3986, except that characters with a meaning in shells or pipelines must be written as %XX. */
 const PATH = String.raw`[\w.~%+,=:@/-]`;
 
 export const url = (schemes: string) =>
@@ -154,7 +156,7 @@ export const httpPath = shared(() =>
   text("a path that starts with /, with special characters as %XX", new RegExp(`^/${PATH}*$`), 1_000),
 );
 
-/** As in an HTTP request line, so it may have a query. */
+/** A path as in an HTTP request line, with an optional query. */
 export const requestPath = shared(() =>
   text("a path that starts with /, with special characters as %XX", new RegExp(`^/(?:${PATH}|[?&])*$`), 2_000),
 );
@@ -179,7 +181,7 @@ export const timeZone = shared(() => {
 /** A calendar date; YAML reads it as a string. */
 export const isoDate = shared(() =>
   text("a date such as 2027-03-31", /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])$/, 10).refine(isCalendarDay, {
-    error: "expected an existing date",
+    error: "expected a valid calendar date",
   }),
 );
 

@@ -14,7 +14,7 @@ const location = z
       .string({ error: "expected a country code of two uppercase letters, such as US" })
       .regex(/^[A-Z]{2}$/, { error: "expected a country code of two uppercase letters, such as US" })
       .exactOptional()
-      .meta({ description: "ISO 3166-1 alpha-2." }),
+      .meta({ description: "Two-letter country code (ISO 3166-1 alpha-2)." }),
     azureRegion: azure
       .azureRegion()
       .exactOptional()
@@ -27,7 +27,7 @@ const addresses = z
     ingress: s
       .hostPort()
       .exactOptional()
-      .meta({ description: "Address for users in DNS; default port 80, or 443 with TLS." }),
+      .meta({ description: "Address that DNS returns to users; default port 80, or 443 with TLS." }),
     dns: s.hostPort().exactOptional().meta({ description: "Address of this site's DNS server; default port 53." }),
     peering: z
       .strictObject({
@@ -43,7 +43,7 @@ const addresses = z
         }),
       })
       .prefault({})
-      .meta({ description: "Addresses for the other sites and the witness, usually through a VPN." }),
+      .meta({ description: "Addresses that the other sites and the witness connect to, usually through a VPN." }),
   })
   .meta({
     id: "SiteAddresses",

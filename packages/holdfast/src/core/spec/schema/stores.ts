@@ -6,14 +6,17 @@ import * as s from "./scalars.ts";
 export const storage = z
   .strictObject({
     size: s.bytes().meta({ description: "Size of one server's volume." }),
-    className: s.objectName().exactOptional().meta({ description: "Storage class; default: that of the cluster." }),
+    className: s
+      .objectName()
+      .exactOptional()
+      .meta({ description: "Storage class; default: the cluster's default class." }),
   })
   .meta({ id: "Storage" });
 
 const personalData = s
   .flag()
   .prefault(true)
-  .meta({ description: "Contains personal data, which must not leave the premises." });
+  .meta({ description: "Whether the store contains personal data, which must not leave the premises." });
 
 const identifier = () =>
   s.line().regex(/^[a-z_][a-z0-9_]{0,62}$/, { error: "expected at most 63 lowercase letters, digits and underscores" });
@@ -26,7 +29,7 @@ const postgresql = z
         "Name of the store, used as the prefix of its Secrets (`<name>-app`, `<name>-system`) and services (`<name>-rw`, `<name>-ro`).",
     }),
     personalData,
-    database: identifier().meta({ description: "Database." }),
+    database: identifier().meta({ description: "Name of the database." }),
     owner: identifier().meta({ description: "User that owns the database, used by the application." }),
     sites: z.array(s.siteName()).min(1, { error: "expected at least one site" }).meta({
       description: "Sites with a server, in order of preference. In a new fleet, the first one has the primary.",
@@ -49,7 +52,7 @@ const postgresql = z
           .strictObject({
             replication: s.flag().prefault(false).meta({
               description:
-                "May read all changes with logical replication. Its failover slots are copied to the standbys.",
+                "Whether the role may read all changes through logical replication. Its failover slots are copied to the standbys.",
             }),
           })
           .meta({ id: "DatabaseRole" }),
@@ -57,7 +60,7 @@ const postgresql = z
       .exactOptional()
       .meta({
         description:
-          "Logins besides the owner, for example `reports: {}`. PostgreSQL calls each `<owner>_<role>`, and the owner grants its privileges. It connects with `role-<role>-uri` of the Secret `<name>-app`.",
+          "Additional logins, for example `reports: {}`. Each is named `<owner>_<role>` in PostgreSQL, and the owner grants its privileges. Clients connect with `role-<role>-uri` of the Secret `<name>-app`.",
       }),
     connections: s.integer(1, 480).exactOptional().meta({
       description:
@@ -71,7 +74,7 @@ const postgresql = z
       .prefault({})
       .meta({
         description:
-          "PostgreSQL parameters, for example `work_mem: 16MB`. Parameters that holdfast manages are rejected, with the reason.",
+          "PostgreSQL parameters, for example `work_mem: 16MB`. holdfast rejects parameters that it manages itself, and explains why.",
       }),
     extensions: z
       .array(s.choice(EXTENSIONS))
@@ -120,7 +123,7 @@ const postgresql = z
           .meta({ description: "The primary stops writing this long before its lease expires." }),
       })
       .prefault({})
-      .meta({ description: "Lease that allows one site to write." }),
+      .meta({ description: "Timing of the lease that lets only one site write." }),
   })
   .meta({
     id: "PostgresqlStore",
@@ -147,13 +150,13 @@ const mongodb = z
     engine: z.literal("mongodb"),
     name: s.label().meta({ description: "Name of the store, used as the prefix of its Secrets and services." }),
     personalData,
-    database: name().meta({ description: "Database." }),
+    database: name().meta({ description: "Name of the database." }),
     replicaSet: name().prefault("rs0").meta({ description: "Name of the replica set." }),
     members: z
       .array(
         z
           .strictObject({
-            site: s.siteName().meta({ description: "A site; for an arbiter also the witness." }),
+            site: s.siteName().meta({ description: "Site of the member. An arbiter may also run at the witness." }),
             role: s
               .choice(["data", "arbiter"])
               .prefault("data")

@@ -20,7 +20,9 @@ const priority = z
 const weighted = z
   .strictObject({
     kind: z.literal("weighted"),
-    weights: z.record(z.string(), weight()).meta({ description: "Weight of each site. Missing sites get no users." }),
+    weights: z
+      .record(z.string(), weight())
+      .meta({ description: "Weight of each site. Sites that aren't listed get no traffic." }),
   })
   .meta({ id: "WeightedPolicy" });
 const performance = z
@@ -32,7 +34,7 @@ const geographic = z
     regions: z
       .record(z.string(), z.array(geographicCode()))
       .prefault({})
-      .meta({ description: "Country or region codes of the users of each site." }),
+      .meta({ description: "For each site, the country or region codes of its users." }),
     world: s.siteName().meta({ description: "Site for users from everywhere else." }),
   })
   .meta({ id: "GeographicPolicy" });
@@ -41,7 +43,7 @@ const subnet = z
     kind: z.literal("subnet"),
     subnets: z
       .record(z.string(), z.array(ipv4Range()))
-      .meta({ description: "Address ranges of the users of each site." }),
+      .meta({ description: "For each site, the address ranges of its users." }),
     fallback: s
       .siteName()
       .exactOptional()
@@ -71,7 +73,7 @@ const nested = z
               .integer(1, 1_000)
               .prefault(1)
               .meta({ description: "Minimum number of healthy sites. Below it, the child profile counts as down." }),
-            weight: weight().prefault(1).meta({ description: "For `by: weighted`." }),
+            weight: weight().prefault(1).meta({ description: "Weight of the child, for `by: weighted`." }),
             regions: z
               .array(geographicCode())
               .prefault([])
@@ -121,17 +123,17 @@ export const traffic = z
         fall: s
           .integer(1, 100)
           .prefault(3)
-          .meta({ description: "Consecutive failures until a site is considered down." }),
+          .meta({ description: "Number of consecutive failures after which a site is considered down." }),
         rise: s
           .integer(1, 100)
           .prefault(2)
-          .meta({ description: "Consecutive successes until it is considered up again." }),
+          .meta({ description: "Number of consecutive successes after which a site is considered up again." }),
       })
       .prefault({})
       .meta({ id: "TrafficProbe", description: "Health check of each site." }),
     whenAllDown: s.choice(["answer-all", "answer-none"]).prefault("answer-all").meta({
       description:
-        "Answer if all sites appear down. With holdfast's DNS, `answer-all` leaves out sites whose data is out of sync.",
+        "What DNS returns if all sites appear down. With holdfast's DNS, `answer-all` leaves out sites whose data is out of sync.",
     }),
     ingressController: s.choice(["f5-nginx", "traefik", "ingress-nginx"]).prefault("f5-nginx").meta({
       description:
@@ -140,7 +142,7 @@ export const traffic = z
     hostmaster: s
       .mail()
       .exactOptional()
-      .meta({ description: "Mail address in the zone's SOA record; default: hostmaster@<zone>." }),
+      .meta({ description: "Email address in the zone's SOA record; default: hostmaster@<zone>." }),
     tls: z
       .discriminatedUnion("kind", [
         z.strictObject({ kind: z.literal("none") }).meta({ id: "NoTls", description: "Plain HTTP." }),
