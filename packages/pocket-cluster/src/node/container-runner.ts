@@ -1,69 +1,34 @@
 import { timestamp } from "../objects/index.ts";
-import type { Container, ContainerState, ContainerStatus, PodSpec, Probe } from "../objects/index.ts";
+import type { Container, ContainerState, ContainerStatus, PodSpec } from "../objects/index.ts";
+import type { ContainerHost, RestartBackoff } from "./container-host.ts";
 import { ContainerLog } from "./container-log.ts";
 import { ContainerProcess } from "./container-process.ts";
 import type { ProcessExit, ProcessPlan } from "./container-process.ts";
 import { EnvironmentError } from "./environment.ts";
-import { execute } from "./execute.ts";
-import { performAction } from "./probe-action.ts";
-import type { ActionTarget } from "./probe-action.ts";
-import { startProbing } from "./prober.ts";
-import { runCommand } from "./run-command.ts";
 import type { CommandRequest, RunningCommand } from "./run-command.ts";
+import { RunningContainer } from "./running-container.ts";
 import { VolumeError } from "./volumes.ts";
-
-/** Services that a pod provides to its containers. */
-export interface ContainerHost {
-  readonly podName: string;
-  readonly address: string;
-  readonly logFolder: string;
-  readonly restartBackoff: RestartBackoff;
-  now(): number;
-  /** Called when the container's status changes. */
-  changed(): void;
-  record(type: "Normal" | "Warning", reason: string, message: string): void;
-  /** `undefined` when the image is not in the catalogue. Rejects with `EnvironmentError` or `VolumeError` when something is missing. */
-  plan(): Promise<ProcessPlan | undefined>;
-  /** Lists the available images. */
-  readonly imageHint: string;
-  /** Resolves when an input of the plan changes. */
-  sourcesChanged(signal: AbortSignal): Promise<void>;
-}
-
-export interface RestartBackoff {
-  readonly firstMs: number;
-  readonly maxMs: number;
-}
 
 /** The backoff resets after a run of this multiple of the maximum backoff, as in the kubelet. */
 const RECOVERED_AFTER = 2;
-/** Minimum time between SIGTERM and SIGKILL after a preStop hook. */
-const MIN_TERM_MS = 2000;
 
 /** Runs one container according to its restart policy, and tracks its status. */
 export class ContainerRunner {
   readonly spec: Container;
   readonly #host: ContainerHost;
   readonly #policy: PodSpec["restartPolicy"];
-  /** True if the container must run again after a site restart. */
-  readonly #runsAnew: boolean;
+  readonly #rerunsAfterSiteRestart: boolean;
   readonly #graceMs: number;
   #state: ContainerState;
   #lastState: ContainerState;
   #restartCount: number;
-  #ready = false;
-  #started = false;
   #containerID: string | undefined;
-  #process: ContainerProcess | undefined;
+  #running: RunningContainer | undefined;
   #log: ContainerLog | undefined;
-  #plan: ProcessPlan | undefined;
   /** Prevents further restarts, and aborts all waits. */
   readonly #ending = new AbortController();
-  #killTimer: NodeJS.Timeout | undefined;
-  #killAt = Infinity;
-  #stopProbes: () => void = () => undefined;
   #onStarted: () => void = () => undefined;
-  /** Resolves when it has started (and passed its startup probe) for the first time. */
+  /** Resolves when the container has started (and passed its startup probe) for the first time. */
   readonly firstStarted: Promise<void>;
 
   constructor(
@@ -79,7 +44,7 @@ export class ContainerRunner {
     const policy = pod.restartPolicy ?? "Always";
     // An init container has to succeed once, unless it is a sidecar, which always runs.
     this.#policy = spec.restartPolicy ?? (role === "init" && policy === "Always" ? "OnFailure" : policy);
-    this.#runsAnew = role === "init";
+    this.#rerunsAfterSiteRestart = role === "init";
     this.#graceMs = (pod.terminationGracePeriodSeconds ?? 30) * 1000;
     this.#state = restored === undefined ? { waiting: { reason: waitingReason } } : endedWithSite(restored, host.now());
     this.#lastState = restored?.lastState ?? {};
@@ -96,12 +61,12 @@ export class ContainerRunner {
       name: this.spec.name,
       state: this.#state,
       lastState: this.#lastState,
-      ready: this.#ready,
+      ready: this.#running?.ready ?? false,
       restartCount: this.#restartCount,
       image,
       imageID: this.#containerID === undefined ? "" : `pocket://${image}`,
       ...(this.#containerID !== undefined && { containerID: this.#containerID }),
-      started: this.#started,
+      started: this.#running?.started ?? false,
     };
   }
 
@@ -111,7 +76,7 @@ export class ContainerRunner {
 
   /** Process ID of the running program. */
   get pid(): number | undefined {
-    return this.#process?.pid;
+    return this.#running?.pid;
   }
 
   /** Runs the container and restarts it according to its policy. Resolves after the last run, and never rejects. */
@@ -119,7 +84,7 @@ export class ContainerRunner {
     let backoffMs = 0;
     const restored = this.#state.terminated;
     if (restored !== undefined) {
-      if (!this.#runsAnew && !this.#restarts(restored.exitCode)) return;
+      if (!this.#rerunsAfterSiteRestart && !this.#restarts(restored.exitCode)) return;
       this.#restartCount += 1;
     }
     while (!this.#isEnding()) {
@@ -137,9 +102,14 @@ export class ContainerRunner {
   stop(graceMs: number): void {
     const first = !this.#isEnding();
     this.#ending.abort();
-    if (this.#process === undefined) return;
-    if (first) void this.#endProcess(graceMs, `Stopping container ${this.spec.name}`);
-    else this.#killWithin(graceMs);
+    if (this.#running === undefined) return;
+    if (first) void this.#running.terminate(graceMs, `Stopping container ${this.spec.name}`);
+    else this.#running.killWithin(graceMs);
+  }
+
+  /** Returns undefined if the container isn't running. */
+  execute(request: CommandRequest): RunningCommand | undefined {
+    return this.#running?.execute(request);
   }
 
   /** Runs the container once. Returns undefined if it was stopped before it started. */
@@ -159,22 +129,22 @@ export class ContainerRunner {
     } catch (error) {
       return { ...(await this.#couldNotStart(error as Error, log)), ranMs: 0 };
     }
-    this.#process = process;
-    this.#plan = plan;
-    this.#started = this.spec.startupProbe === undefined;
-    this.#ready = this.#started && this.spec.readinessProbe === undefined;
+    const running = new RunningContainer(process, {
+      spec: this.spec,
+      host: this.#host,
+      plan,
+      graceMs: this.#graceMs,
+      onStarted: this.#onStarted,
+    });
+    this.#running = running;
     this.#become({ running: { startedAt: timestamp(startedMs) } });
     this.#host.record("Normal", "Started", `Started container ${name}`);
-    if (this.#isEnding()) void this.#endProcess(this.#graceMs, `Stopping container ${name}`);
-    void this.#afterStart();
+    if (this.#isEnding()) void running.terminate(this.#graceMs, `Stopping container ${name}`);
+    void running.afterStart();
 
     const exit = await process.exited;
-    this.#stopProbes();
-    clearTimeout(this.#killTimer);
-    this.#killAt = Infinity;
-    this.#process = undefined;
-    this.#ready = false;
-    this.#started = false;
+    running.afterExit();
+    this.#running = undefined;
     const finishedMs = this.#host.now();
     this.#become({ terminated: this.#termination(exit, startedMs, finishedMs) });
     return { ...exit, ranMs: finishedMs - startedMs };
@@ -252,125 +222,6 @@ export class ContainerRunner {
       },
     });
     await this.#pause(ms);
-  }
-
-  /** Runs the postStart hook, then the startup probe, then the other probes. */
-  async #afterStart(): Promise<void> {
-    const process = this.#process;
-    const { lifecycle, startupProbe } = this.spec;
-    if (lifecycle?.postStart) {
-      const outcome = await performAction(lifecycle.postStart, this.#target(), this.#graceMs);
-      if (this.#process !== process) return;
-      if (!outcome.ok) {
-        this.#host.record("Warning", "FailedPostStartHook", `PostStartHook failed: ${outcome.output}`);
-        await this.#endProcess(this.#graceMs, "FailedPostStartHook");
-        return;
-      }
-    }
-    if (startupProbe === undefined) {
-      this.#onStarted();
-      this.#probeRunning();
-      return;
-    }
-    this.#stopProbes = this.#probe("Startup", startupProbe, true, (healthy) => {
-      if (!healthy) {
-        this.#failProbe("startup", startupProbe);
-        return;
-      }
-      this.#stopProbes();
-      this.#started = true;
-      this.#ready = this.spec.readinessProbe === undefined;
-      this.#host.changed();
-      this.#onStarted();
-      this.#probeRunning();
-    });
-  }
-
-  #probeRunning(): void {
-    const { readinessProbe, livenessProbe } = this.spec;
-    const stops: (() => void)[] = [];
-    if (readinessProbe) {
-      stops.push(
-        this.#probe("Readiness", readinessProbe, true, (healthy) => {
-          this.#ready = healthy;
-          this.#host.changed();
-        }),
-      );
-    }
-    if (livenessProbe) {
-      stops.push(
-        this.#probe("Liveness", livenessProbe, false, (healthy) => {
-          if (!healthy) this.#failProbe("liveness", livenessProbe);
-        }),
-      );
-    }
-    this.#stopProbes = () => {
-      for (const stop of stops) stop();
-    };
-  }
-
-  #probe(kind: string, probe: Probe, eagerAtStart: boolean, onVerdict: (healthy: boolean) => void): () => void {
-    return startProbing(probe, {
-      eagerAtStart,
-      perform: (timeoutMs) => performAction(probe, this.#target(), timeoutMs),
-      onFailure: (output) => this.#host.record("Warning", "Unhealthy", `${kind} probe failed: ${output}`),
-      onVerdict,
-    });
-  }
-
-  #failProbe(kind: string, probe: Probe): void {
-    const graceMs =
-      probe.terminationGracePeriodSeconds === undefined ? this.#graceMs : probe.terminationGracePeriodSeconds * 1000;
-    void this.#endProcess(graceMs, `Container ${this.spec.name} failed ${kind} probe, will be restarted`);
-  }
-
-  #target(): ActionTarget {
-    const plan = this.#plan;
-    return {
-      container: this.spec,
-      address: this.#host.address,
-      execute: (command, timeoutMs) =>
-        execute(plan ? command.map(plan.relocate) : command, {
-          folder: plan?.workingFolder ?? "/",
-          environment: plan?.environment ?? {},
-          timeoutMs,
-        }),
-    };
-  }
-
-  /** Returns undefined if the container isn't running. */
-  execute(request: CommandRequest): RunningCommand | undefined {
-    return this.#process && this.#plan && runCommand(this.#plan, request);
-  }
-
-  /** Runs the preStop hook, sends SIGTERM, then sends SIGKILL after the grace period. */
-  async #endProcess(graceMs: number, message: string): Promise<void> {
-    const process = this.#process;
-    if (process === undefined) return;
-    this.#stopProbes();
-    this.#host.record("Normal", "Killing", message);
-    const preStop = this.spec.lifecycle?.preStop;
-    const deadline = this.#host.now() + graceMs;
-    this.#killWithin(graceMs);
-    if (preStop && graceMs > 0) {
-      const outcome = await performAction(preStop, this.#target(), graceMs);
-      if (!outcome.ok) this.#host.record("Warning", "FailedPreStopHook", `PreStopHook failed: ${outcome.output}`);
-      if (this.#process !== process) return;
-      if (deadline - this.#host.now() < MIN_TERM_MS && this.#killAt >= deadline) {
-        this.#killAt = Infinity;
-        this.#killWithin(MIN_TERM_MS);
-      }
-    }
-    process.signal("SIGTERM");
-  }
-
-  #killWithin(ms: number): void {
-    const at = this.#host.now() + ms;
-    if (at >= this.#killAt) return;
-    this.#killAt = at;
-    clearTimeout(this.#killTimer);
-    const process = this.#process;
-    this.#killTimer = setTimeout(() => process?.signal("SIGKILL"), ms);
   }
 
   #isEnding(): boolean {

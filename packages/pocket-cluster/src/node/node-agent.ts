@@ -7,7 +7,7 @@ import { ApiError } from "../store/contract.ts";
 import type { KubeObject, ObjectStore } from "../store/contract.ts";
 import { AddressPool, assertAddressUsable } from "./addresses.ts";
 import { readLog } from "./container-log.ts";
-import type { RestartBackoff } from "./container-runner.ts";
+import type { RestartBackoff } from "./container-host.ts";
 import type { ImageCommand } from "./image-catalogue.ts";
 import { HostsFiles, clusterNames } from "./network/hosts-files.ts";
 import { IngressController } from "./network/ingress.ts";
@@ -52,9 +52,9 @@ export interface PodLogRequest {
 }
 
 export interface PocketNode {
-  /** Throws `ApiError` as the kubelet behind a real API server does. */
+  /** Throws the same `ApiError`s as a real API server and kubelet. */
   podLogs(namespace: string, name: string, request: PodLogRequest): AsyncIterable<Buffer>;
-  /** Throws `ApiError` if the container doesn't run. */
+  /** Throws `ApiError` if the container isn't running. */
   execute(namespace: string, name: string, request: CommandRequest & { readonly container: string }): RunningCommand;
   usage(): UsageSample;
   /** Stops all pods within `graceMs`, without changing their objects. */

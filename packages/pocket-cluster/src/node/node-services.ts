@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import type { EventRecorder, Pod, Resource, Service } from "../objects/index.ts";
 import type { AddressPool } from "./addresses.ts";
-import type { RestartBackoff } from "./container-runner.ts";
+import type { RestartBackoff } from "./container-host.ts";
 import type { ImageCommand } from "./image-catalogue.ts";
 import type { VolumeSources } from "./volumes.ts";
 
@@ -37,9 +37,9 @@ export interface SiteFolders {
   readonly site: string;
   readonly pods: string;
   readonly logs: string;
-  /** Persistent volumes: they outlive pods. */
+  /** Folder for persistent volumes, which outlive pods. */
   readonly volumes: string;
-  /** A hosts file for each namespace. */
+  /** Folder with one hosts file per namespace. */
   readonly hosts: string;
 }
 

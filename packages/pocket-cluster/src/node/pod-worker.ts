@@ -4,7 +4,7 @@ import { isPodFinished, sameJson, timestamp } from "../objects/index.ts";
 import type { Container, Pod } from "../objects/index.ts";
 import { planContainer } from "./container-plan.ts";
 import { ContainerRunner } from "./container-runner.ts";
-import type { ContainerHost } from "./container-runner.ts";
+import type { ContainerHost } from "./container-host.ts";
 import type { PodFacts } from "./field-references.ts";
 import { podFolderName } from "./node-services.ts";
 import type { NodeServices } from "./node-services.ts";
@@ -41,7 +41,7 @@ export class PodWorker {
   #deadline: NodeJS.Timeout | undefined;
   readonly #deletion = new AbortController();
   #shuttingDown = false;
-  /** Set when termination starts. It can only decrease. */
+  /** Grace period, set when termination starts. It can only decrease. */
   #graceMs = Infinity;
 
   constructor(pod: Pod, node: NodeServices) {
