@@ -1,4 +1,4 @@
-/** Settings from the environment, validated at the start. */
+/** Settings from the environment, validated at startup. */
 export interface Configuration {
   readonly database: DatabaseConfiguration;
   readonly host: string;

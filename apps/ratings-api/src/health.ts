@@ -32,7 +32,7 @@ export class HealthCheck {
 
   async check(): Promise<Health> {
     const now = performance.now();
-    // Requests share a running check. Its age counts from its start, so a slow check expires sooner.
+    // Requests share a running check. Its age is measured from when it started, so the result of a slow check expires sooner.
     if (this.#look === undefined || (this.#look.done && now - this.#look.at >= this.#freshMs)) {
       const look = { at: now, health: this.#ask(), done: false };
       this.#look = look;

@@ -25,7 +25,7 @@ const securityHeaders = {
   "X-Frame-Options": "DENY",
 };
 
-/** Headers of every response, including those of the API: the site that served it. */
+/** Returns the headers that name the serving site. They are added to every response, including proxied ones. */
 export function ownHeaders(site: string): Readonly<Record<string, string>> {
   return { "X-Content-Type-Options": "nosniff", ...(site === "" ? {} : { "X-Served-By-Site": site }) };
 }

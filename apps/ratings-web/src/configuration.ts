@@ -1,7 +1,7 @@
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** Settings from the environment, validated at the start. */
+/** Settings from the environment, validated at startup. */
 export interface Configuration {
   /** Base URL of the API with its scheme. Its path is added before `/api/...`. */
   readonly api: URL;

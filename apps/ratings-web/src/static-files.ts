@@ -26,7 +26,7 @@ const types: Readonly<Record<string, string>> = {
 };
 
 /**
- * Reads all files of the page at the start, so that requests never access the disk. Keys are request paths: `/` for index.html, `/static/...` for
+ * Reads all files of the page at startup, so that requests never access the disk. Keys are request paths: `/` for index.html, `/static/...` for
  * the rest. URLs in index.html get versions.
  */
 export async function loadStaticFiles(folder: string): Promise<ReadonlyMap<string, StaticFile>> {

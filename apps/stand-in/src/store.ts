@@ -3,7 +3,7 @@ import type { Collection } from "mongodb";
 import pg from "pg";
 import type { StoreConfiguration } from "./configuration.ts";
 
-/** Entries of a store: each write adds one with the name of its site. */
+/** A store of entries. Each write adds an entry with the name of its site. */
 export interface Store {
   readonly name: string;
   read(): Promise<Entries>;

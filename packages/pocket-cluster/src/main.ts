@@ -7,7 +7,7 @@ import type { PocketCluster } from "./pocket-cluster.ts";
 import type { PocketClusterConfig } from "./config.ts";
 import { killProcesses } from "./node/index.ts";
 
-/** `node pocket-cluster.js CONFIG.json`: runs one cluster until SIGTERM, or until the parent that holds the pipe is gone. */
+/** `node pocket-cluster.js CONFIG.json`: runs one cluster until SIGTERM, or until its parent process exits. */
 
 /** Maximum grace period for pods during shutdown. */
 const SHUTDOWN_GRACE_MS = 10_000;

@@ -24,8 +24,8 @@ export interface Parts {
 const bodyBytesMax = 64 * 1024;
 
 /**
- * The public ratings API, with endpoints for health, liveness and metrics. Uses only node:http, because a framework's Request and Response would
- * load Node's fetch, a tenth of the process's memory, for eleven routes.
+ * The public ratings API, with endpoints for health, liveness and metrics. Uses only node:http, because a framework's Request and Response would load
+ * Node's fetch. That costs a tenth of the process's memory, which is too much for eleven routes.
  */
 export function createApplication(parts: Parts): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
   const { repository, metrics, log } = parts;
@@ -206,7 +206,7 @@ function itemPayload({ id, ...rest }: Item): Record<string, unknown> {
   return { _id: id, ...rest };
 }
 
-/** Load for testing an autoscaler, same as in the original application: 1,000,001 square roots. */
+/** Generates CPU load for autoscaler tests, as the original application does: 1,000,001 square roots. */
 function burnCpu(): number {
   let sum = 0;
   for (let i = 0; i <= 1_000_000; i += 1) sum += Math.sqrt(i);

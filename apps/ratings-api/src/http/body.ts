@@ -5,7 +5,7 @@ export class BodyTooLarge extends Error {
   override readonly name = "BodyTooLarge";
 }
 
-/** Returns the body as text, at most `bytesMax` of it. */
+/** Returns the body as text. Throws `BodyTooLarge` if it exceeds `bytesMax`. */
 export async function readBody(request: IncomingMessage, bytesMax: number): Promise<string> {
   if (Number(request.headers["content-length"] ?? 0) > bytesMax) throw new BodyTooLarge();
   const chunks: Buffer[] = [];

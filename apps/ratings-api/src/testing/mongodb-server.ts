@@ -2,9 +2,10 @@ import { createServer, type Socket } from "node:net";
 import { BSON, type Document, Long, ObjectId } from "mongodb";
 
 /**
- * A minimal in-memory MongoDB server, so that the official driver can be tested where there is no mongod: OP_MSG with sections 0 and 1 (and the OP_QUERY
- * hello that a driver begins with), the commands below, and transactions that see their own writes and take effect together at the commit. A command or
- * operator it does not know is an error, never ignored. https://github.com/mongodb/specifications/blob/master/source/message/OP_MSG.md
+ * A minimal in-memory MongoDB server, for testing with the official driver when mongod isn't installed. Supports OP_MSG with sections 0 and 1 (and
+ * the OP_QUERY hello that a driver begins with), the commands below, and transactions that see their own writes and take effect together at the
+ * commit. Unknown commands and operators return an error.
+ * https://github.com/mongodb/specifications/blob/master/source/message/OP_MSG.md
  */
 export interface MongodbServer {
   url(database: string): string;

@@ -17,7 +17,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 
-/** A PostgreSQL server for one test file: its own folder and port, stopped and removed at the end. */
+/** A PostgreSQL server for one test file, with its own folder and port. It is stopped and removed afterwards. */
 export interface PostgresqlServer {
   url(database: string): string;
   /** Kills all server processes, to simulate a power failure. */
@@ -115,7 +115,7 @@ function openToAll(path: string): boolean {
   return (statSync(path).mode & 0o001) !== 0 && (path === "/" || openToAll(dirname(path)));
 }
 
-/** The package ships its libraries' symbolic links as a list, for an install script that may not have run. */
+/** Creates the libraries' symbolic links. The package only ships a list of them, and its install script may not have run. */
 function linkLibraries(native: string): void {
   const list = join(native, "pg-symlinks.json");
   if (!existsSync(list)) return;

@@ -19,7 +19,7 @@ export interface Page {
   readonly subtitle: string;
 }
 
-/** Result of a request. `site` is the site that responded, also with an error; undefined without a response. */
+/** Result of a request. `site` is the site that responded, even with an error. It is undefined if there was no response. */
 export type Reply<T> =
   | { readonly kind: "ok"; readonly site: string | null; readonly value: T }
   | {

@@ -1,11 +1,11 @@
 import type { Reply } from "./api.ts";
 
-/** Connection of the page. `degraded`: a server responds, but not with the requested data. */
+/** The page's connection state. `degraded`: a server responds, but not with the requested data. */
 export interface Connection {
   readonly state: "connecting" | "live" | "degraded" | "lost";
   /** The site that responded last. */
   readonly site: string | null;
-  /** Counts changes of the site. */
+  /** Number of times that the serving site has changed. */
   readonly moves: number;
   /** Consecutive failed updates. */
   readonly failures: number;
@@ -27,7 +27,7 @@ export function afterLook(before: Connection, reply: Reply<unknown>): Connection
   };
 }
 
-/** The response to a rating shows the site, but not whether reads work. */
+/** Updates the connection after a rating. The response identifies the site, but doesn't show whether reads work. */
 export function afterRating(before: Connection, reply: Reply<unknown>): Connection {
   if (reply.kind === "no-answer" || reply.site === null || reply.site === before.site) return before;
   return { ...before, site: reply.site, moves: before.moves + (before.site === null ? 0 : 1) };

@@ -13,7 +13,7 @@ export interface Row extends Standing {
   readonly pending: boolean;
 }
 
-/** Returns the rows with the API's results and, marked, ratings that are being saved. */
+/** Returns the API's results plus the ratings that are still being saved. Rows that include those are marked as pending. */
 export function rowsOf(standings: readonly Standing[], pending: readonly Pending[]): Row[] {
   const counted = standings.map((standing) => {
     const own = pending.filter(({ name }) => name === standing.name);

@@ -24,7 +24,7 @@ function tooLarge(): ApiError {
   return new ApiError(413, "RequestEntityTooLarge", `Request entity too large: limit is ${BODY_BYTES_MAX}`, {});
 }
 
-/** Decodes an object (`kind` says what was expected, for the message) from JSON, YAML or protobuf; 415 for anything else. */
+/** Decodes an object from JSON, YAML or protobuf, or throws 415. `kind` is the expected kind, for error messages. */
 export async function decodeObject(body: Buffer, contentType: string | undefined, kind: string): Promise<unknown> {
   switch (mediaType(contentType)) {
     case "":

@@ -26,7 +26,7 @@ export interface Cluster {
   readonly now: () => number;
   /** `host:port`, as reported by discovery. */
   readonly serverAddress: () => string;
-  /** Aborted when the server closes: ends streams. */
+  /** Aborts when the server closes, which ends all streams. */
   readonly closing: AbortSignal;
 }
 

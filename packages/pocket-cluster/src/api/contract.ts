@@ -23,9 +23,12 @@ export interface ApiServer {
 
 /** Operations that the node provides. If one is absent, the server responds like a cluster without nodes. */
 export interface ApiExtensions {
-  /** Throws `ApiError` (404 no such container, 400 container not started yet). Ends when the log ends or, with `follow`, the container. */
+  /**
+   * Throws `ApiError` (404 no such container, 400 container not started yet). Ends at the end of the log. With `follow`, ends when the container
+   * exits.
+   */
   readonly podLogs?: (namespace: string, name: string, options: PodLogOptions) => AsyncIterable<Buffer>;
-  /** Runs a program in the container's environment. Throws `ApiError` if the container doesn't run. */
+  /** Runs a program in the container's environment. Throws `ApiError` if the container isn't running. */
   readonly execute?: (namespace: string, name: string, request: ExecRequest) => Execution;
   /** If set, `metrics.k8s.io/v1beta1` is served. */
   readonly metrics?: () => UsageMetrics;

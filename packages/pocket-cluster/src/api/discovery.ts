@@ -197,9 +197,9 @@ function aggregatedRow(type: ResourceType, isCustom: boolean): object {
   };
 }
 
-/** `discovery.StorageVersionHash` of a real server, which changes when objects are stored in another version. */
+/** Computes Kubernetes' `discovery.StorageVersionHash`, which changes with the storage version. */
 function storageVersionHash({ group, version, resource, kind }: ResourceType): string {
-  // Both versions of the autoscaler are stored as v2, events of either group as the core ones.
+  // Both autoscaler versions are stored as v2, and Events of both API groups as core Events.
   const stored =
     resource === "horizontalpodautoscalers"
       ? "autoscaling/v2"

@@ -3,7 +3,7 @@ import type { KubeObject } from "../store/index.ts";
 /** Stored objects are immutable, so their JSON is cached for all responses and watches. */
 const encoded = new WeakMap<KubeObject, string>();
 
-/** An object as JSON, `kind` and `apiVersion` first, as a real server writes it. */
+/** Encodes an object as JSON with `kind` and `apiVersion` first, as Kubernetes does. */
 export function encodeObject(object: KubeObject): string {
   let json = encoded.get(object);
   if (json === undefined) {

@@ -13,7 +13,7 @@ import { containerOf } from "./subresources.ts";
 import type { Pod } from "../objects/index.ts";
 
 /**
- * `kubectl exec` and `kubectl cp`: a program's streams over one WebSocket. Each message begins with the number of its channel.
+ * `kubectl exec` and `kubectl cp` multiplex a program's streams over one WebSocket. Each message begins with the number of its channel.
  * https://kubernetes.io/blog/2024/08/20/websockets-transition/
  */
 const PROTOCOLS = ["v5.channel.k8s.io", "v4.channel.k8s.io"];
@@ -62,7 +62,7 @@ function accept(request: IncomingMessage, socket: Duplex, head: Buffer, start: (
 
 function serve(client: WebSocket, { stdin, stdout, stderr, ended, kill }: Execution): void {
   client.on("close", kill);
-  // A program may end without reading everything.
+  // The program may exit before it has read all its input.
   stdin.on("error", () => undefined);
   client.on("message", (data) => {
     if (data[0] === CHANNELS.close && data[1] === CHANNELS.stdin) stdin.end();

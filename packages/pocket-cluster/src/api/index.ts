@@ -1,4 +1,4 @@
-/** The Kubernetes API over HTTPS, on an object store. */
+/** Serves the Kubernetes API over HTTPS, backed by an object store. */
 export type { ApiServer, ApiServerOptions, UsageMetrics } from "./contract.ts";
 export { serviceAccountTokens } from "./access/index.ts";
 export { openPki, renderKubeconfig, writeKubeconfig } from "./pki/index.ts";

@@ -2,7 +2,7 @@ import { ApiError } from "../store/index.ts";
 import type { DeleteOptions, ListOptions, WriteOptions } from "../store/index.ts";
 import { badRequest } from "./answer.ts";
 
-/** Query options of the API (`metav1.ListOptions` and its siblings), read from a request and checked as a real server does. */
+/** Parses and validates a request's query options (`metav1.ListOptions` and similar) as Kubernetes does. */
 
 type Draft<T> = { -readonly [Key in keyof T]: T[Key] };
 

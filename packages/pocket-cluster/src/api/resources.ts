@@ -274,7 +274,7 @@ async function optionalBody(call: Call): Promise<unknown> {
   return body.length === 0 ? undefined : decodeObject(body, call.headers["content-type"], "DeleteOptions");
 }
 
-/** Lists don't keep old states, so an exact old version has expired. A future version is rejected too. */
+/** Rejects a list at an exact old version as expired, because we don't serve old states. Also rejects future versions. */
 function checkVersion(cluster: Cluster, call: Call): void {
   const wanted = call.query.get("resourceVersion") ?? "";
   const match = call.query.get("resourceVersionMatch") ?? "";

@@ -14,7 +14,7 @@ export interface Timers {
 export interface ControllerContext {
   readonly store: ObjectStore;
   readonly timers: Timers;
-  /** Reports a failed reconciliation, which is then retried. */
+  /** Reports a failed reconciliation. The queue retries it. */
   readonly report: (controller: string, key: string, error: unknown) => void;
   /** Returns typed access to the objects of one kind. */
   readonly objects: <T extends KubeObject>(apiVersion: string, kind: string) => Resource<T>;

@@ -1,6 +1,6 @@
 /** A parsed CronJob schedule with its time zone. Supports five fields or a macro from crontab(5), like robfig/cron. */
 export interface CronSchedule {
-  /** ms since the epoch of the first match after `after`; `undefined` when there is none in the next five years (30 February). */
+  /** Returns the first match after `after`, in Unix milliseconds. Undefined if there is none within five years, as for 30 February. */
   next(after: number): number | undefined;
 }
 

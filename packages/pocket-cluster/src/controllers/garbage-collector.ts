@@ -12,7 +12,7 @@ const ORPHAN = "orphan";
  */
 export function garbageCollector(context: ControllerContext): Controller {
   const { store } = context;
-  /** Keys are those of the journal, `group/resource/namespace/name`. */
+  /** Objects by journal key: `group/resource/namespace/name`. */
   const objects = new Map<string, KubeObject>();
   const uids = new Map<string, string>();
   /** Maps an owner's UID to the journal keys of its dependents. */
@@ -154,7 +154,7 @@ export function garbageCollector(context: ControllerContext): Controller {
   return controller(queue, [() => void (stopped = true)]);
 }
 
-/** Most changes (leases, events, statuses) affect objects without owners that aren't being deleted. */
+/** Filters out objects that have no owners and aren't being deleted, which covers most changes (leases, events, statuses). */
 function concerns({ metadata }: KubeObject): boolean {
   return (metadata.ownerReferences ?? []).length > 0 || metadata.deletionTimestamp !== undefined;
 }

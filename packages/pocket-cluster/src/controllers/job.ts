@@ -213,7 +213,7 @@ function msUntilDeadline({ spec }: Pick<Job, "spec">, startTime: string | undefi
   return Math.max(Date.parse(startTime) + spec.activeDeadlineSeconds * 1000 - now, 0);
 }
 
-/** 10 s after the first failure, doubling. */
+/** The backoff is 10 s after the first failure, and doubles with each further one. */
 function msOfBackoff(failed: readonly Pod[], now: number): number {
   if (failed.length === 0) return 0;
   const last = Math.max(

@@ -16,7 +16,7 @@ const ROOT_CA = "kube-root-ca.crt";
 /** Poll terminating namespaces, because not all kinds are watched. */
 const RECHECK_MS = 500;
 
-/** Gives each namespace its default service account and the cluster's root certificate; empties one that is being deleted. */
+/** Gives each namespace its default service account and the cluster's root certificate. Deletes the contents of terminating namespaces. */
 export function namespaceController(context: ControllerContext, rootCertificate: string): Controller {
   const { store } = context;
   const namespaces = context.objects<Namespace>("v1", "Namespace");

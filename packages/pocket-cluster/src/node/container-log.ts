@@ -7,7 +7,7 @@ import { setImmediate as turn } from "node:timers/promises";
 /** Log files are rotated at this size. The newest `SEGMENTS_KEPT` files of a run are kept. */
 const SEGMENT_BYTES = 4 * 1024 * 1024;
 const SEGMENTS_KEPT = 3;
-/** Above this much buffered output, reading pauses. So a noisy program slows down only itself. */
+/** Reading pauses above this much buffered output, so a noisy program only slows itself down. */
 const PENDING_MAX = 1024 * 1024;
 /** CRI splits longer lines, marked P (partial) instead of F (full). */
 const LINE_MAX = 16 * 1024;
@@ -16,7 +16,7 @@ export interface LogReadOptions {
   readonly follow: boolean;
   readonly timestamps: boolean;
   readonly tailLines?: number;
-  /** ms since the epoch. */
+  /** Earliest time to include, in Unix milliseconds. */
   readonly since?: number;
   readonly signal: AbortSignal;
 }
@@ -35,7 +35,7 @@ export class ContainerLog {
   #ended = false;
   #waiters: (() => void)[] = [];
 
-  /** `run` counts a container's restarts. Runs before the previous one are removed. */
+  /** `run` is the container's restart count. Only the logs of the current and the previous run are kept. */
   static async start(folder: string, run: number): Promise<ContainerLog> {
     await mkdir(folder, { recursive: true });
     for (const file of await readdir(folder)) {
@@ -244,7 +244,7 @@ function presented(line: string, { timestamps, since }: LogReadOptions): string 
   return `${timestamps ? `${time} ` : ""}${line.slice(head.length)}${tag === "F" ? "\n" : ""}`;
 }
 
-/** RFC 3339 with nine decimals, which log tools expect; the clock here gives three. */
+/** Returns an RFC 3339 timestamp, padded from three to the nine decimals that log tools expect. */
 function nanoTimestamp(): string {
   return `${new Date().toISOString().slice(0, 23)}000000Z`;
 }

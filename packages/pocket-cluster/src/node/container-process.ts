@@ -9,9 +9,9 @@ import { isBelow, killProcesses } from "./processes.ts";
 export interface ProcessPlan {
   readonly command: readonly [string, ...string[]];
   readonly environment: Readonly<Record<string, string>>;
-  /** Rewrites the container's paths in a text to those of this machine. */
+  /** Rewrites container paths in a string to host paths. */
   readonly relocate: (text: string) => string;
-  /** Below the container's own folder or in one of its volumes. */
+  /** Working directory: inside the container's own folder or one of its volumes. */
   readonly workingFolder: string;
   /** Processes with this working directory belong to the container. */
   readonly ownFolder: string;
@@ -125,5 +125,5 @@ async function killLeftovers({ ownFolder, sharedFolders, siteFolder }: ProcessPl
   await killProcesses(siteFolder, ({ folder, parent }, all) => {
     if (isBelow(folder, ownFolder)) return true;
     return sharedFolders.some((shared) => isBelow(folder, shared)) && parent !== process.pid && !all.has(parent);
-  }).catch(() => undefined); // In uninterruptible sleep; the next start of the site tries again.
+  }).catch(() => undefined); // A process is in uninterruptible sleep. The site retries at its next start.
 }

@@ -13,7 +13,7 @@ export interface EnvironmentSources {
   readonly relocate: (text: string) => string;
 }
 
-/** A reference that cannot be resolved yet: the container waits with CreateContainerConfigError. */
+/** Thrown if a reference can't be resolved yet. The container then waits with CreateContainerConfigError. */
 export class EnvironmentError extends Error {}
 
 /**
@@ -56,7 +56,7 @@ function relocateParameters({ relocate }: EnvironmentSources) {
     text.replace(/^([a-z][a-z+]*:\/\/[^?]*)(\?.*)$/s, (_, address: string, rest: string) => address + relocate(rest));
 }
 
-/** `$(NAME)` -> its value, `$$` -> `$`; a name that is not set stays as written (core/v1 Container.args). */
+/** Expands `$(NAME)` to its value and `$$` to `$`. Unset names are left unchanged (core/v1 Container.args). */
 export function expand(text: string, variables: Readonly<Record<string, string>>): string {
   return text.replace(/\$\$|\$\(([^()]*)\)/g, (whole, name: string | undefined) =>
     name === undefined ? "$" : (variables[name] ?? whole),

@@ -3,7 +3,7 @@ import { microTimestamp, sameJson, timestamp } from "../objects/index.ts";
 import type { Resource } from "../objects/index.ts";
 import type { KubeObject } from "../store/contract.ts";
 
-/** Interval of the node's heartbeat. A real kubelet uses 10 s, but here no other node takes over. */
+/** Interval of the node's heartbeat. A real kubelet uses 10 s, but a single-node cluster doesn't need fast failure detection. */
 const LEASE_RENEWAL_MS = 30_000;
 const LEASE_SECONDS = 90;
 const PODS_MAX = 254;

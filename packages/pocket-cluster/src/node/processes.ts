@@ -8,8 +8,8 @@ export interface ProcessEntry {
 }
 
 /**
- * Lists processes whose working directory is inside `folder`. Unlike the environment or the process group, programs rarely change it to something
- * outside.
+ * Lists processes whose working directory is inside `folder`. That is more reliable than the environment or the process group, because programs
+ * rarely leave their folder.
  */
 export async function processesBelow(folder: string): Promise<readonly ProcessEntry[]> {
   const pids = (await readdir("/proc")).filter((entry) => /^\d+$/.test(entry)).map(Number);
@@ -19,7 +19,7 @@ export async function processesBelow(folder: string): Promise<readonly ProcessEn
         const cwd = await readlink(`/proc/${pid}/cwd`);
         return isBelow(cwd, folder) ? { pid, parent: (await readStat(pid)).parent, folder: cwd } : undefined;
       } catch {
-        return undefined; // It has ended, or belongs to another user.
+        return undefined; // The process has exited, or belongs to another user.
       }
     }),
   );
@@ -56,7 +56,7 @@ export function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // Already gone.
+    // The process has already exited.
   }
 }
 
@@ -97,7 +97,7 @@ export async function usageOf(pid: number): Promise<ProcessUsage> {
   return { cpuSeconds, memoryBytes };
 }
 
-/** proc_pid_stat(5): the fields after the command's name, which may itself hold spaces and parentheses. */
+/** Reads the fields of proc_pid_stat(5) that follow the command name, which may contain spaces and parentheses. */
 async function readStat(pid: number): Promise<{ readonly parent: number; readonly cpuTicks: number }> {
   const text = await readFile(`/proc/${pid}/stat`, "utf8");
   const fields = text

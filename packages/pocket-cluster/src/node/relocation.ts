@@ -1,4 +1,4 @@
-/** A volume mount as the container sees it and where it really is. */
+/** Maps a container's mount path to its host path. */
 export interface Relocation {
   readonly mountPath: string;
   readonly path: string;

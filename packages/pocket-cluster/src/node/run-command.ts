@@ -41,7 +41,10 @@ export function runCommand(plan: ProcessPlan, { command, tty }: CommandRequest):
   return { stdin: child.stdin, stdout: child.stdout, stderr: child.stderr, ended, kill: () => child.kill("SIGHUP") };
 }
 
-/** `kubectl cp` runs tar, and expects the container's paths in the archive. tar never writes the first slash, so a path may begin at the container's root. */
+/**
+ * `kubectl cp` runs tar, and expects the container's paths in the archive. tar strips the leading slash, so paths can be made relative to the
+ * container's root.
+ */
 function belowRoot(word: string, root: string): string {
   return word.startsWith("/") && existsSync(join(root, word)) ? word.slice(1) || "." : word;
 }

@@ -18,7 +18,7 @@ export interface ContainerUsage extends RunningContainer {
 }
 
 export interface UsageSample {
-  /** ms since the epoch. */
+  /** Time of the sample, in Unix milliseconds. */
   readonly measuredAt: number;
   readonly windowMs: number;
   readonly containers: readonly ContainerUsage[];
@@ -29,11 +29,11 @@ interface Reading {
   readonly cpuSeconds: number;
 }
 
-/** CPU and memory of containers, measured only while they are requested. */
+/** Measures the CPU and memory usage of containers, but only while clients request it. */
 export class UsageMeter {
   readonly #running: () => readonly RunningContainer[];
   readonly #now: () => number;
-  /** Keys are processes, so a restarted container starts at zero. */
+  /** Readings by process ID, so a restarted container starts at zero. */
   #readings = new Map<number, Reading>();
   #sample: UsageSample;
   #timer: NodeJS.Timeout | undefined;

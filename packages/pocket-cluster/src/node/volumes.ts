@@ -23,7 +23,7 @@ export interface TokenRequest {
   readonly pod: { readonly name: string; readonly uid: string };
 }
 
-/** A volume that cannot be set up yet; the pod waits and a FailedMount event says why. */
+/** Thrown if a volume can't be set up yet. The pod waits, and a FailedMount event gives the reason. */
 export class VolumeError extends Error {}
 
 export interface PreparedVolume {
@@ -31,13 +31,13 @@ export interface PreparedVolume {
   readonly folder: string;
   /** Whether the content is updated from cluster objects. A single-file mount of such a volume is a copy. */
   readonly atomic: boolean;
-  /** Outlives the pod. */
+  /** Whether the volume outlives the pod. */
   readonly persistent: boolean;
   /** When the volume must be refreshed because a token expires, in Unix milliseconds. */
   readonly renewAt: number;
 }
 
-/** Sets up (or brings up to date) one volume of a pod below `volumesFolder`. Rejects with `VolumeError`. */
+/** Creates or updates one volume of a pod below `volumesFolder`. Rejects with `VolumeError`. */
 export async function prepareVolume(
   volume: Volume,
   facts: PodFacts,
@@ -185,7 +185,7 @@ function addDownward(
   }
 }
 
-/** Other users may pass through, but not list or write: if the node runs as root, PostgreSQL runs as `nobody` in its own subfolder. */
+/** Lets other users traverse the folder, but not list or write it: if the node runs as root, PostgreSQL runs as `nobody` in its own subfolder. */
 async function makeShared(folder: string): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o711 });
 }

@@ -76,17 +76,17 @@ export interface Ingress extends KubeObject {
   };
 }
 
-/** The label that joins an EndpointSlice to its Service. */
+/** The label that links an EndpointSlice to its Service. */
 export const SERVICE_NAME_LABEL = "kubernetes.io/service-name";
 
-/** Ports below 1024 need privileges that a laptop's user lacks, so they are published 8000 higher (80 -> 8080, 53 -> 8053). */
+/** Ports below 1024 need root, so they are published 8000 higher (80 -> 8080, 53 -> 8053). */
 export function publishedPort(port: number): number {
   return port < 1024 ? port + 8000 : port;
 }
 
 const INGRESS_CLASSES = new Set(["pocket", "nginx", "traefik"]);
 
-/** Whether this cluster's ingress proxy serves it: class `pocket`, `nginx` or `traefik`, or none. */
+/** True if our ingress proxy serves the Ingress: its class is `pocket`, `nginx`, `traefik` or unset. */
 export function servesIngress(ingress: Ingress): boolean {
   const named = ingress.spec.ingressClassName ?? ingress.metadata.annotations?.["kubernetes.io/ingress.class"];
   return named === undefined || INGRESS_CLASSES.has(named);

@@ -221,7 +221,7 @@ export function isPodReady(pod: Pod): boolean {
   return podCondition(pod, "Ready")?.status === "True";
 }
 
-/** Ready without interruption for `minReadySeconds`. */
+/** True if the pod has been ready continuously for `minReadySeconds`. */
 export function isPodAvailable(pod: Pod, minReadySeconds: number, nowMs: number): boolean {
   const ready = podCondition(pod, "Ready");
   if (ready?.status !== "True") return false;

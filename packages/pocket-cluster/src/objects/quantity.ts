@@ -18,7 +18,7 @@ const SCALE: Readonly<Record<string, number>> = {
 };
 const QUANTITY = /^([+-]?(?:\d+\.?\d*|\.\d+))(?:(n|u|m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)|[eE]([+-]?\d+))?$/;
 
-/** A resource quantity ("250m", "64Mi") in its base unit (cores, bytes); `undefined` when it is not one. */
+/** Parses a resource quantity ("250m", "64Mi") to its base unit (cores, bytes). Returns undefined if it is invalid. */
 export function parseQuantity(text: string): number | undefined {
   const match = QUANTITY.exec(text);
   if (match === null) return undefined;

@@ -23,10 +23,10 @@ export interface JournaledStore {
 }
 
 /**
- * Keeps an object store across restarts of its process. A change reaches the kernel before any watcher, reader or client can see it, so a
+ * Persists an object store across process restarts. A change reaches the kernel before any watcher, reader or client can see it, so a
  * SIGKILL never loses a visible change.
  *
- * Nothing is synced to disk: a lab doesn't outlast its machine, and a sync would make the votes of all sites wait for the databases on the same disk.
+ * There is no fsync: a lab doesn't need to survive a machine crash, and fsync would delay every site's votes behind database writes on the same disk.
  */
 export interface Persistence {
   /** The state to restore the store from; `undefined` the first time. */

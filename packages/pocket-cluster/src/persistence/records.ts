@@ -1,6 +1,6 @@
 import { crc32 } from "node:zlib";
 
-/** A file of records is lines of `<crc32 of the JSON, 8 hex digits> <JSON>\n`. An incomplete write is detected by a missing newline or a wrong checksum. */
+/** Each record is one line: `<crc32 of the JSON, 8 hex digits> <JSON>\n`. An incomplete write is detected by a missing newline or a wrong checksum. */
 export function encodeRecord(json: string): string {
   return `${crc32(json).toString(16).padStart(8, "0")} ${json}\n`;
 }

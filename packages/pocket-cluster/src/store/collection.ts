@@ -61,7 +61,7 @@ export class Collection {
     this.load(metadata.namespace ?? "", metadata.name, change.after);
     this.#history.push(change);
     if (this.#history.length < 2 * HISTORY_MAX) return;
-    // Dropping half at once keeps the cost of a change constant.
+    // Drop half at once, so that the amortized cost per change is constant.
     this.#forgottenThrough = this.#history[HISTORY_MAX - 1]?.resourceVersion ?? this.#forgottenThrough;
     this.#history = this.#history.slice(HISTORY_MAX);
   }

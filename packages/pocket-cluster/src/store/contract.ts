@@ -60,7 +60,7 @@ export interface ObjectKey {
   readonly name: string;
 }
 
-/** A `Status` failure of the API: the code, reason, message and details that a real server returns. */
+/** An API error, with the code, reason, message and details of the `Status` that Kubernetes returns. */
 export class ApiError extends Error {
   readonly code: number;
   readonly reason: string;
@@ -140,7 +140,7 @@ export interface Environment {
   readonly now: () => number;
   /** Uniform in [0, 1). Used for UIDs and generated names. */
   readonly random: () => number;
-  /** First three bytes of the cluster IPs that Services get, for example "127.21.2"; absent: "10.96.0". */
+  /** First three bytes of the cluster IPs that Services get, for example "127.21.2". Defaults to "10.96.0". */
   readonly servicePrefix?: string;
 }
 
@@ -161,12 +161,12 @@ export interface ObjectStore {
   findType(group: string, version: string, resource: string): ResourceType | undefined;
   findKind(apiVersion: string, kind: string): ResourceType | undefined;
 
-  /** Each throws `ApiError`. `namespace` and `name` come from the path. */
+  /** The methods below throw `ApiError`. `namespace` and `name` come from the path. */
   get(key: ObjectKey): KubeObject;
   list(type: ResourceType, options?: ListOptions): ListResult;
   create(type: ResourceType, namespace: string | undefined, body: unknown, options?: WriteOptions): WriteResult;
   update(key: ObjectKey, body: unknown, options?: WriteOptions): WriteResult;
-  /** For `apply`, `body` is the applied object and `force` takes conflicting fields over. */
+  /** For `apply`, `body` is the applied object and `force` takes ownership of conflicting fields. */
   patch(
     key: ObjectKey,
     type: PatchType,

@@ -37,7 +37,7 @@ export function planDeletion(served: ServedType, live: KubeObject, options: Dele
 
   if (finalizers.length === 0 && grace === 0) return { kind: "gone" };
   const sameFinalizers = finalizers.length === (metadata.finalizers ?? []).length;
-  // A second delete can only shorten the wait.
+  // A second delete can only shorten the grace period.
   if (deletedBefore && (grace >= graceBefore || options.gracePeriodSeconds === undefined) && sameFinalizers) {
     return { kind: "unchanged" };
   }

@@ -93,7 +93,7 @@ export function conflict(type: ResourceType, name: string, why: string): ApiErro
 export const OBJECT_MODIFIED =
   "the object has been modified; please apply your changes to the latest version and try again";
 
-/** A real server names the kind here, not the resource. */
+/** Kubernetes uses the kind in this message, not the resource. */
 export function preconditionFailed(type: ResourceType, name: string, why: string): ApiError {
   return new ApiError(
     409,

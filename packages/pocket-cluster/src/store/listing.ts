@@ -33,7 +33,7 @@ export function listPage({ collection, options, matches, resourceVersion }: List
     else {
       more = true;
       remaining++;
-      // With a selector, the number of remaining objects isn't returned, so one is enough to know that there are more.
+      // With a selector, the remaining count isn't reported, so stop at the first extra match.
       if (matches !== undefined) break;
     }
   }
@@ -53,7 +53,7 @@ interface ContinueToken {
   readonly after: string;
 }
 
-/** The form of a real server's tokens: base64url of `{v, rv, start}`, where `start` is the last key and a zero byte. */
+/** Writes a continue token in Kubernetes' format: base64url of `{v, rv, start}`, where `start` is the last key and a zero byte. */
 function writeToken(version: number, last: KubeObject, namespace: string | undefined): string {
   const key = namespace === undefined ? orderKey(last) : `/${last.metadata.name}`;
   return encode(version, key);

@@ -1,4 +1,4 @@
-/** Uids, generated names and timestamps, from the environment's randomness and clock. */
+/** Generates UIDs, names and timestamps from the injected random source and clock. */
 
 /** Kubernetes' alphabet for generated names, chosen to avoid forming words. */
 const ALPHABET = "bcdfghjklmnpqrstvwxz2456789";

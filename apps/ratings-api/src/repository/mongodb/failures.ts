@@ -6,7 +6,7 @@ export class GivenUp extends Error {
   override readonly name = "GivenUp";
 }
 
-/** Reason for users, without host names. */
+/** Returns a reason that is safe to show to users: it contains no host names. */
 export function reasonOf(error: unknown): string {
   if (error instanceof MongoServerSelectionError) return "the primary of the database can't be reached";
   // An aborted read ends with the signal's reason.

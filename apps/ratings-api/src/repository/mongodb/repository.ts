@@ -16,7 +16,7 @@ import { LATE, withDeadline } from "../deadline.ts";
 import { ReadRoute } from "../read-route.ts";
 import { GivenUp, reasonOf, unavailable } from "./failures.ts";
 
-/** Reads for a write must use the primary; transactions allow nothing else. */
+/** Reads that are part of a write must use the primary, which transactions also require. */
 const readPreference = "primary";
 
 /** Uses the document format of the original application, so that existing databases work. */
@@ -221,7 +221,8 @@ class Source {
       appName: "ratings-api",
       maxPoolSize: poolSize,
       maxIdleTimeMS: 30_000,
-      // In a replica set this also limits the checks that detect a frozen member. A gateway has none, and its login waits for a busy database.
+      // In a replica set, this is also the timeout of the heartbeats that detect a frozen member. A gateway has no heartbeats, and its login may have
+      // to wait for a busy database.
       connectTimeoutMS: url.includes("loadBalanced=true") ? 5000 : connectMs,
       serverSelectionTimeoutMS: connectMs,
       waitQueueTimeoutMS: connectMs,

@@ -4,14 +4,14 @@ import pg from "pg";
 import type { PoolState } from "../contract.ts";
 import { LATE, withDeadline } from "../deadline.ts";
 
-/** Limits of the timeout for new connections. The minimum is short, because a lost site doesn't refuse connections. */
+/** Limits of the timeout for new connections. The minimum is short, because connections to a lost site hang instead of being refused. */
 const CONNECT_MS = { min: 500, max: 8000 };
 
 /** There was no connection, so nothing was sent or stored. */
 export class NoConnection extends Error {
   override readonly name = "NoConnection";
   readonly code: string;
-  /** True if a new connection timed out, and not the wait for a free one. pg-pool has no code for that. */
+  /** True if opening a connection timed out, as opposed to waiting for a free one. pg-pool has no error code for this. */
   readonly isLoginTimeout: boolean;
 
   constructor(cause: unknown) {
@@ -112,7 +112,7 @@ export class Connections {
 
   /**
    * Runs `work` with its own connection. Rejects with NoConnection, NoAnswer, pg's DatabaseError, or the error that broke the connection. Closes a
-   * faulty connection, and all idle ones, because they lead to the same server.
+   * faulty connection, and all idle ones, because they go to the same server.
    */
   async use<T>(deadlineMs: number, work: (client: Client) => Promise<T>): Promise<T> {
     const start = performance.now();
@@ -197,7 +197,7 @@ export function errorCode(error: unknown): string | undefined {
   return typeof code === "string" ? code : undefined;
 }
 
-/** The statement failed, but the session is intact, and the server is the right one. */
+/** True if only the statement failed, so the connection can be reused. */
 function isHarmless(error: unknown): boolean {
   return error instanceof pg.DatabaseError && error.severity === "ERROR" && error.code !== "25006";
 }

@@ -23,7 +23,7 @@ export function openPostgresqlRepository(database: DatabaseConfiguration, log: L
     more: pg.PoolConfig,
   ): Connections => new Connections({ ...more, name, connectionString, max: poolSize }, lost(name));
 
-  // A write that waits for a lock longer than its timeout was abandoned, so the server must abort it.
+  // The client abandons a write after its deadline, so the server must stop waiting for locks by then too.
   const writes = open("writes", url, { lock_timeout: writeDeadlineMs });
   const reads = open("reads", readUrl, { statement_timeout: readDeadlineMs });
   const hasReplica = readUrl !== url;

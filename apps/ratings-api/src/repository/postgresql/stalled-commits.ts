@@ -35,7 +35,7 @@ export class StalledCommits {
       const { rows } = await this.#connections.use(250, (client) =>
         client.query<{ pid: number }>({ ...selectWaitingCommits, values: [[...this.#waiting]] }),
       );
-      // A new primary has other processes, so an unknown process means that nothing waits.
+      // If the process isn't found, for example on a new primary, no commit is waiting.
       this.#waiting.clear();
       for (const { pid } of rows) this.#waiting.add(pid);
       return rows.length === 0 ? undefined : { ...explain(new CommitInDoubt()), certain: true };

@@ -10,7 +10,7 @@ type SecureRequest = Pick<IncomingMessage, "headers"> & { readonly socket: unkno
 
 export type Authenticate = (request: SecureRequest) => User;
 
-/** Client certificates (CN is the user, O the groups), then bearer tokens, and otherwise anonymous. Throws 401 for invalid credentials. */
+/** Tries the client certificate (CN is the user, O the groups), then a bearer token, and falls back to anonymous. Throws 401 for invalid credentials. */
 export function authentication(tokens: ServiceAccountTokens): Authenticate {
   /** Caches the user per connection, because parsing a certificate costs more than a small request. */
   const bySocket = new WeakMap<object, User | "none">();

@@ -12,7 +12,7 @@ const SECRET_ISSUER = "kubernetes/serviceaccount";
 interface TokenRequest {
   readonly namespace: string;
   readonly serviceAccount: string;
-  /** Default: the API server's. */
+  /** Defaults to the API server's audience. */
   readonly audiences?: readonly string[];
   /** Defaults to one hour. The TokenRequest API requires at least ten minutes. */
   readonly expirationSeconds?: number;
@@ -22,7 +22,7 @@ interface TokenRequest {
 
 interface IssuedToken {
   readonly token: string;
-  /** ms since the epoch. */
+  /** Expiry time in Unix milliseconds. */
   readonly expiresAt: number;
 }
 

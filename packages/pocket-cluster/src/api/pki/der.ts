@@ -27,7 +27,7 @@ export const context = (number: number, ...items: readonly Uint8Array[]): Buffer
 /** A context-specific tag, primitive (an implicit string). */
 export const contextPrimitive = (number: number, bytes: Uint8Array): Buffer => tagged(0x80 | number, bytes);
 
-/** An unsigned big-endian number; a leading 1 bit would read as negative, so a zero byte goes before it. */
+/** Encodes an unsigned big-endian integer. Prepends a zero byte if the top bit is set, so that it isn't read as negative. */
 export function integer(bytes: Uint8Array): Buffer {
   let start = 0;
   while (start < bytes.length - 1 && bytes[start] === 0) start += 1;

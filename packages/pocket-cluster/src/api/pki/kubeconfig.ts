@@ -6,7 +6,7 @@ export interface Kubeconfig {
   readonly user: string;
   /** For example `https://127.21.0.1:6443`. */
   readonly server: string;
-  /** PEM. */
+  /** The CA certificate, in PEM. */
   readonly authorityCertificate: string;
   readonly credential: { readonly certificate: KeyPair } | { readonly token: string };
   readonly namespace?: string;

@@ -13,7 +13,7 @@ export interface PkiOptions {
   readonly clusterName: string;
   /** DNS names and addresses that the server's certificate is valid for. */
   readonly serverNames: readonly string[];
-  /** ms since the epoch. */
+  /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }
 
@@ -28,7 +28,7 @@ interface ClientCertificateRequest {
 
 /** A cluster's own certificate authority, its server's certificate and the key that signs service-account tokens. */
 export interface Pki {
-  /** PEM, for clients to trust. */
+  /** The CA certificate that clients must trust, in PEM. */
   readonly authorityCertificate: string;
   readonly tokenKey: KeyObject;
   /** Returns the server certificate. Reissues it if the names changed or less than a third of its lifetime is left. */

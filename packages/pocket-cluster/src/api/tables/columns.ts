@@ -1,7 +1,7 @@
 import type { KubeObject } from "../../store/contract.ts";
 import { ageOf, at, items, selectorText, text } from "./reading.ts";
 
-/** One column of a `meta.k8s.io/v1` Table and how its cell is read from an object. */
+/** A column of a `meta.k8s.io/v1` Table, with the function that reads its cell from an object. */
 export interface Column {
   readonly definition: {
     readonly name: string;

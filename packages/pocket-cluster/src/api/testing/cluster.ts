@@ -14,7 +14,7 @@ export interface TestCluster {
   readonly store: ObjectStore;
   readonly pki: Pki;
   readonly api: ApiServer;
-  /** In `system:masters`. */
+  /** A client in the `system:masters` group. */
   readonly admin: Client;
   /** Returns a client that uses a certificate for `user`, a token, or no credentials. */
   client(credential: { readonly user?: string; readonly groups?: readonly string[]; readonly token?: string }): Client;

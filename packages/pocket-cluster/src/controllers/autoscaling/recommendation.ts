@@ -19,7 +19,7 @@ export function recommendedSize(current: number, { usage, target, measuredPods, 
   if (Math.abs(ratio - 1) <= TOLERANCE) return current;
   const missing = allPods - measuredPods;
   if (missing === 0) return Math.ceil(ratio * measuredPods);
-  // Assume values for missing samples that minimize the change.
+  // For pods without samples, assume the usage that minimizes the change.
   const perPod = target / measuredPods;
   const cautious = ratio < 1 ? (usage + missing * perPod) / (perPod * allPods) : usage / (perPod * allPods);
   if (Math.abs(cautious - 1) <= TOLERANCE || cautious > 1 !== ratio > 1) return current;

@@ -176,7 +176,7 @@ class Rollout {
     });
   }
 
-  /** Another Deployment's ReplicaSet may have the name already. */
+  /** Finds an unused template hash, because another Deployment's ReplicaSet may already have the name. */
   #freeHash(deployment: Deployment, all: readonly ReplicaSet[]): string {
     for (let collisions = 0; ; collisions += 1) {
       const hash = templateHash(deployment.spec.template, collisions);

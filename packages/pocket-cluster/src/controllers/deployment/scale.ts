@@ -18,7 +18,7 @@ export function slackOf({ spec }: Deployment): Slack {
   return surge === 0 && unavailable === 0 ? { surge: 0, unavailable: 1 } : { surge, unavailable };
 }
 
-/** How many pods the new ReplicaSet may have now. */
+/** Returns the number of pods that the new ReplicaSet may have now. */
 export function newReplicas(
   deployment: Deployment,
   all: readonly ReplicaSet[],

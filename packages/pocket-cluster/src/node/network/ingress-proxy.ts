@@ -4,7 +4,7 @@ import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Target } from "./service-table.ts";
 
-/** `undefined`: no rule matches the request. An empty list: its Service has no ready endpoint. */
+/** Returns a request's endpoints. Undefined if no rule matches, and empty if the Service has no ready endpoint. */
 export type Resolve = (host: string, path: string) => readonly Target[] | undefined;
 
 const RESPONSE_TIMEOUT_MS = 60_000;
@@ -22,7 +22,7 @@ const HOP_BY_HOP = new Set([
   "upgrade",
 ]);
 
-/** The reverse proxy in front of the cluster's web Services: streams both ways and keeps connections to endpoints open. */
+/** The reverse proxy in front of the cluster's web Services. It streams in both directions and reuses upstream connections. */
 export class IngressProxy {
   readonly #server: Server;
   readonly #resolve: Resolve;

@@ -17,7 +17,7 @@ interface Route {
   readonly backend: Backend;
 }
 
-/** Finds the backend of a request; `undefined`: no rule matches. `host` as in the Host header. */
+/** Returns a request's backend, or undefined if no rule matches. `host` is the value of the Host header. */
 export type Router = (host: string, path: string) => Backend | undefined;
 
 /**

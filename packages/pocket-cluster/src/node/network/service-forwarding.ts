@@ -20,7 +20,7 @@ interface Listener {
 
 const RETRY_MS = 5000;
 
-/** Like kube-proxy, keeps every Service port listening on its cluster address, and on the external one where it is published. */
+/** Forwards Service ports like kube-proxy. Listens on each Service's cluster IP, and on the external address for published ports. */
 export class ServiceForwarding {
   readonly #table: ServiceTable;
   readonly #events: EventRecorder;

@@ -10,7 +10,7 @@ export interface Target {
 /** The endpoints that get new connections. */
 export type Targets = readonly Target[];
 
-/** The cluster's Services and their endpoints in their current state, from all EndpointSlices. */
+/** Tracks the cluster's Services and their endpoints across all EndpointSlices. */
 export class ServiceTable {
   readonly #services: Resource<Service>;
   readonly #slices = new Map<string, Map<string, EndpointSlice>>();
@@ -29,7 +29,7 @@ export class ServiceTable {
     ];
   }
 
-  /** Calls the listener once per event loop turn with changes. */
+  /** Calls the listener after changes, at most once per event loop turn. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
     listener();

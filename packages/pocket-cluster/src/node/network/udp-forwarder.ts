@@ -16,7 +16,7 @@ interface Session {
 /** Forwards one UDP port of a Service. Each client is pinned to one endpoint. */
 export class UdpForwarder {
   readonly #socket: Socket;
-  /** Keys are client addresses, least recently used first. */
+  /** Sessions by client address, least recently used first. */
   readonly #sessions = new Map<string, Session>();
   readonly #sweep: NodeJS.Timeout;
   #targets: Targets = [];
@@ -61,7 +61,7 @@ export class UdpForwarder {
   #pass(message: Buffer, address: string, port: number): void {
     const client = `${address}:${port}`;
     const session = this.#sessions.get(client) ?? this.#begin(client, address, port);
-    if (session === undefined) return; // No endpoint: no response, like a lost packet.
+    if (session === undefined) return; // Without an endpoint, drop the packet.
     this.#sessions.delete(client);
     this.#sessions.set(client, session);
     session.lastMs = performance.now();

@@ -7,7 +7,7 @@ import type { Program, Value } from "./cel-runtime.ts";
 import { hasRules } from "./schema.ts";
 import type { Schema, ValidationRule } from "./schema.ts";
 
-/** `x-kubernetes-validations`: rules in CEL that a value, `self`, must fulfil; on updates also against its old value, `oldSelf`. */
+/** Evaluates the CEL rules in `x-kubernetes-validations`. A rule sees the value as `self` and, on updates, the old value as `oldSelf`. */
 
 /** These errors skip all rules, which could otherwise fail for the wrong reason. */
 const BLOCKING = new Set<FieldProblem["reason"]>([
@@ -33,7 +33,7 @@ function programOf(rule: string): Program | undefined {
   return programs.get(rule);
 }
 
-/** Rules of a schema that aren't supported; creating the type returns a warning. */
+/** Returns the schema's unsupported rules. Creating the type returns a warning for each. */
 export function unenforcedRules(schema: Schema): string[] {
   const own = (schema["x-kubernetes-validations"] ?? [])
     .map(({ rule }) => rule)

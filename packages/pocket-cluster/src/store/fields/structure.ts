@@ -37,7 +37,7 @@ export function structureOf(shape: Shape, ...values: readonly (Json | undefined)
   }
 }
 
-/** The fields of a value; null has none. */
+/** Returns a value's fields, or none for null. */
 export function fieldsOf(value: Json | undefined): JsonObject {
   return isObject(value) ? value : {};
 }

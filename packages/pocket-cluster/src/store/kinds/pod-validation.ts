@@ -14,7 +14,7 @@ const PORT_NAME = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/;
 
 export interface PodContext {
   readonly template: boolean;
-  /** Which restart policies the owner allows; absent: any. */
+  /** Restart policies that the owner allows. Defaults to all. */
   readonly restartPolicies?: readonly string[];
 }
 

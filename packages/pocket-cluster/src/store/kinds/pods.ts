@@ -44,7 +44,7 @@ export const podRules: KindRules = {
   graceSeconds(pod, asked) {
     const spec = pod["spec"] as Draft | undefined;
     const phase = at(pod, "status", "phase");
-    // It isn't running, so there is nothing to wait for.
+    // The pod isn't running, so there is nothing to wait for.
     if (text(spec, "nodeName") === "" || phase === "Succeeded" || phase === "Failed") return 0;
     const own = spec?.["terminationGracePeriodSeconds"];
     const seconds = asked ?? (typeof own === "number" ? own : DEFAULT_GRACE_SECONDS);

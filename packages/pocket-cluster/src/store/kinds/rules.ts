@@ -41,9 +41,9 @@ export interface KindRules {
   readonly warnings?: (object: KubeObject) => readonly string[];
   /** Returns true if an update must increment metadata.generation. Omitted for kinds without a generation. */
   readonly generation?: (draft: JsonObject, old: JsonObject) => boolean;
-  /** A PUT of a name that does not exist creates it. */
+  /** Whether a PUT creates the object if it doesn't exist. */
   readonly createOnUpdate?: boolean;
-  /** A PUT must carry a resourceVersion. */
+  /** Whether a PUT requires a resourceVersion. */
   readonly conditionalUpdate?: boolean;
   /** Overrides the default deletion. */
   readonly planDeletion?: (live: KubeObject, now: number) => Deletion | undefined;

@@ -1,7 +1,7 @@
 import { copy, equal, isList, isObject } from "../json.ts";
 import type { Draft, Json } from "../json.ts";
 
-/** Why a patch cannot be applied. */
+/** Thrown if a patch can't be applied. */
 export class JsonPatchError extends Error {
   /** The patch is malformed (400), or doesn't apply to the object (422). */
   readonly malformed: boolean;

@@ -1,7 +1,7 @@
 import { isObject } from "../json.ts";
 import type { Draft, Json } from "../json.ts";
 
-/** RFC 7386: a null removes, an object merges, anything else replaces. */
+/** Applies an RFC 7386 merge patch: null removes a field, objects are merged, and other values replace the target. */
 export function applyMergePatch(target: Json, patch: Json): Json {
   if (!isObject(patch)) return patch;
   const result: Draft = isObject(target) ? { ...target } : {};

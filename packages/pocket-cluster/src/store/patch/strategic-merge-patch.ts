@@ -18,7 +18,7 @@ export function applyStrategicMergePatch(shape: StructShape, target: JsonObject,
 const DELETE_FROM = "$deleteFromPrimitiveList/";
 const SET_ORDER = "$setElementOrder/";
 
-/** `undefined`: the patch deletes the object. */
+/** Returns undefined if the patch deletes the object. */
 function mergeObjects(shape: Shape, target: JsonObject, patch: JsonObject): JsonObject | undefined {
   const { $patch: how, $retainKeys: retained, ...rest } = patch;
   if (how === "delete") return undefined;

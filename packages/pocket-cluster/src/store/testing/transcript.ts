@@ -12,7 +12,7 @@ export interface Exchange {
   readonly response: {
     readonly status: number;
     readonly headers: Readonly<Record<string, string>>;
-    /** For a watch the list of its events. */
+    /** The response body. For a watch, the list of events. */
     readonly body: unknown;
   };
 }

@@ -48,13 +48,13 @@ export const unrecorded: readonly Unrecorded[] = [
   {
     transcript: "lists-and-watches",
     before: 0,
-    why: "the recorder made what it lists",
+    why: "the recorder created the objects that it lists",
     requests: [labelled("l1", "a"), labelled("l2", "a"), labelled("l3", "b"), labelled("l4", "b"), labelled("l5", "b")],
   },
   {
     transcript: "lists-and-watches",
     before: 8,
-    why: "the recorder changed and deleted things while it watched",
+    why: "the recorder changed and deleted objects during the watch",
     requests: [
       {
         method: "PATCH",

@@ -84,7 +84,7 @@ class Walk {
 
   struct(shape: StructShape, body: JsonObject, owner: string): Draft {
     const result: Draft = {};
-    // Objects made by our own controllers may carry `undefined` where JSON would leave the field out.
+    // Objects from our own controllers may contain `undefined` where JSON would omit the field.
     for (const [name, value] of Object.entries(body as Readonly<Record<string, Json | undefined>>)) {
       if (value === undefined) continue;
       const field = shape.fields.get(name);

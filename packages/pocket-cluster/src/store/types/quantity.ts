@@ -48,7 +48,7 @@ export function canonicalQuantity(value: string | number): string | undefined {
   if (nanos === 0n) return "0";
   if (format === "binary") {
     const unit = 10n ** BigInt(NANO);
-    // Below 1024 and for fractions a binary quantity is written as a decimal one.
+    // A binary quantity is written in decimal form if it is fractional or below 1024.
     if (nanos % unit === 0n && abs(nanos) >= 1024n * unit) {
       let amount = nanos / unit;
       let power = 0;

@@ -29,7 +29,7 @@ interface MapShape {
 
 export interface StructShape {
   readonly kind: "struct";
-  /** The table's name, "core.v1.Container"; "" for a custom resource's parts. */
+  /** Name in the type table, such as "core.v1.Container". Empty for parts of a custom resource. */
   readonly name: string;
   readonly fields: ReadonlyMap<string, Field>;
   readonly atomic: boolean;
