@@ -123,7 +123,9 @@ function siteFiles(facts: SiteFacts, member: Member | undefined, provider: Provi
     ),
     ...(bindings.length === 0
       ? []
-      : [page("groups.yaml", manifestsFile("Directory groups with roles that aren't holdfast's.", bindings))]),
+      : [
+          page("groups.yaml", manifestsFile("Binds directory groups to roles that holdfast doesn't define.", bindings)),
+        ]),
     script("deployer-kubeconfig.sh", deployerKubeconfigScript(site, provider)),
     ...(secrets.length === 0 ? [] : [script("fill-secrets.sh", fillSecretsScript(site, secrets, provider))]),
     ...(platform.length === 0

@@ -11,15 +11,15 @@ export function accessPage(fleet: Fleet): string {
   const { groups } = fleet.access;
   return [
     `# Permissions in ${fleet.name}\n`,
-    "Roles on a Hub don't include access to its machines or a cluster's API, and roles in a cluster don't include the Hub. But users who",
+    "A role on a Hub grants no access to its machines or a cluster's API, and a role in a cluster grants no access to the Hub. But users who",
     "can change the Hub's resource group can also delete the cluster with all its data, so keep both kinds of groups small.\n",
     "## In each cluster\n",
     "| role | permissions |",
     "| --- | --- |",
     ...personas.map(({ role, about }) => `| \`${role}\` | ${about} |`),
-    `| \`holdfast-controller\`, \`holdfast-voter\` | holdfast itself, at this site and at the others. No other role can change the registers (ConfigMaps \`holdfast-register-*\` in \`${REGISTER_NAMESPACE}\`), which determine the primary of each store. |`,
+    `| \`holdfast-controller\`, \`holdfast-voter\` | Used by holdfast itself, at this site and from the others. No other role can change the registers (ConfigMaps \`holdfast-register-*\` in \`${REGISTER_NAMESPACE}\`), which determine the primary of each store. |`,
     "",
-    "No role contains wildcards, and only the controller's can read Secrets, by name. The deployer can change the controller's roles and",
+    "No role contains wildcards. Only the controller's role can read Secrets, and only those that it lists by name. The deployer can change the controller's roles and",
     "pods, because it deploys them. Protect it with code reviews and pipeline approvals.",
     ...readersOfSecrets(groups),
     "Create the roles once, as a cluster administrator:\n",
@@ -38,7 +38,7 @@ export function accessPage(fleet: Fleet): string {
 }
 
 /**
- * Kubernetes' built-in roles have more permissions than many expect:
+ * Warns about built-in roles that can read Secrets, which is easy to overlook:
  * https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles
  */
 function readersOfSecrets(groups: readonly Group[]): readonly string[] {
@@ -93,15 +93,15 @@ function whoGivesRights(fleet: Fleet): string {
   const hub = fleet.sites.filter(isHubSite).find((site) => isFleetVault(fleet, vaultOf(site)));
   const folder = publicVault(fleet) === undefined ? hub?.name : "_azure";
   return folder === undefined
-    ? "Give the pipeline permission to get, list and set secrets, and administrators also to delete them."
-    : `The template of the vault sets their permissions: \`arm/${folder}/key-vault.json\`.`;
+    ? "Allow the pipeline to get, list and set secrets. Allow administrators to delete them as well."
+    : `The vault's template sets these permissions: \`arm/${folder}/key-vault.json\`.`;
 }
 
 /** Lists every stored value, its location, and who can read it. */
 export function secretsPage(fleet: Fleet, values: readonly PlannedValue[], provider: Provider): string {
   return [
     `# Secrets of ${fleet.name}\n`,
-    `Stored in ${provider.title}. holdfast never writes values to files, Git or logs. Deployments read them into memory when`,
+    `The secrets are stored in ${provider.title}. holdfast never writes values to files, Git or logs. Deployments read them into memory when`,
     "needed, and never pass them as command-line arguments.\n",
     ...howTo(fleet, provider),
     "| location | purpose | provided by | read by |",
@@ -120,14 +120,14 @@ function howTo(fleet: Fleet, provider: Provider): readonly string[] {
   switch (fleet.access.secrets.kind) {
     case "azure-key-vault":
       return [
-        `1. \`_secrets/create-missing.sh\` generates the random ones, and lists those that you have to provide. ${fill}`,
-        "2. The pipeline's identity can read all values, and stores the logins that it creates. Key Vault has no permissions for single",
+        `1. \`_secrets/create-missing.sh\` generates the random values, and lists those that you have to provide. ${fill}`,
+        "2. The pipeline's identity can read all values, and stores the logins that it creates. Key Vault can't grant access to individual",
         `   secrets, so use this vault for nothing else. Only administrators can delete values. ${whoGivesRights(fleet)}\n`,
       ];
     case "hashicorp-vault":
       return [
         "1. `_secrets/set-up-vault.sh` creates the policies and logins: one for the pipeline, and one per cluster.",
-        `2. \`_secrets/create-missing.sh\` generates the random ones, and lists those that you have to provide. ${fill}`,
+        `2. \`_secrets/create-missing.sh\` generates the random values, and lists those that you have to provide. ${fill}`,
         "3. With the External Secrets Operator, use `SITE/vault/external-secrets.yaml` instead of `fill-secrets.sh`: each",
         "   cluster then reads its own paths with its own service account, and applies changes within an hour.\n",
       ];

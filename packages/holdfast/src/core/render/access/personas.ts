@@ -59,7 +59,7 @@ const operator: Persona = {
     ...(namespace === SYSTEM_NAMESPACE
       ? [
           ...namedRule(CONFIG_MAPS, [STATUS_CONFIG_MAP], ["get"]),
-          // Limited by name: they can't change anything else in this namespace.
+          // Restricted by name, so that operators can't change anything else in this namespace.
           ...namedRule(CONFIG_MAPS, facts.requests, ["create", "patch"]),
         ]
       : []),
@@ -70,7 +70,7 @@ const deployer: Persona = {
   id: "deployer",
   role: "holdfast-deployer",
   about:
-    "The pipeline. Can write rendered objects, and create Secrets without reading them. Can't run commands in pods.",
+    "Used by the pipeline. Can write rendered objects, and create Secrets without reading them. Can't run commands in pods.",
   clusterRules: ({ namespaces }) =>
     namedRule({ apiGroup: "", resource: "namespaces" }, namespaces, ["get", "create", "patch"]),
   namespaceRules: (facts, namespace) => [

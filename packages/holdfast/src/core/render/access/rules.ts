@@ -4,7 +4,7 @@ import type { Resource } from "./kinds.ts";
 export interface Rule {
   readonly apiGroups: readonly string[];
   readonly resources: readonly string[];
-  /** Undefined for all names. `create` is only limited by name with server-side apply, which is used for everything here. */
+  /** Undefined matches all names. RBAC can restrict `create` by name only with server-side apply, which we use for all these objects. */
   readonly resourceNames?: readonly string[];
   readonly verbs: readonly string[];
 }

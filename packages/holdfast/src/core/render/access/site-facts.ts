@@ -16,7 +16,7 @@ export interface SiteFacts {
   readonly objects: readonly RenderedObject[];
   readonly namespaces: readonly string[];
   readonly secrets: readonly RequiredSecret[];
-  /** Object that users change to request a switchover or failover; the name is from api-contract/store-request.ts. */
+  /** Names of the ConfigMaps that users write to request a switchover or failover. Must match api-contract/store-request.ts. */
   readonly requests: readonly string[];
 }
 

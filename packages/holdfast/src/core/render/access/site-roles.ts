@@ -65,8 +65,8 @@ function groupsWith(fleet: Fleet, site: SiteName, role: string): readonly Group[
 }
 
 /**
- * Roles that aren't holdfast's, such as `view`, `edit` and `admin`. They apply only in the application's namespace, because in holdfast's own they
- * would allow changes to the registers. `cluster-admin` applies everywhere.
+ * Binds roles that holdfast doesn't define, such as `view`, `edit` and `admin`. They apply only in the application's namespace, because in holdfast's
+ * namespaces they would allow changes to the registers. `cluster-admin` applies everywhere.
  */
 export function otherBindings(facts: SiteFacts): readonly Manifest[] {
   const { context, namespaces } = facts;
@@ -104,7 +104,7 @@ function binding(
 }
 
 function metadataOf({ context }: SiteFacts, name: string, namespace?: string): Manifest["metadata"] {
-  // Use a separate field manager, because `apply` deletes objects that it doesn't render.
+  // Use a different managed-by label. Otherwise `apply` would delete these objects, because it doesn't render them.
   const labels = {
     "app.kubernetes.io/managed-by": "holdfast-access",
     [FLEET_LABEL]: context.fleet.name,

@@ -6,7 +6,7 @@ import { apiServerOf, hasOwnNetwork, sshHostOf, subscriptionId, virtualNetworkOf
 
 type Setting = string | number | readonly (string | number)[];
 
-/** `cluster.sh`: the settings of this site for the scripts, which are the same for every site. Contains no secrets. */
+/** Renders `cluster.sh` with this site's settings, so that the other scripts can be the same at every site. It contains no secrets. */
 export function clusterSettings(fleet: Fleet, site: HubSite, modelSha256: string): string {
   const lines = Object.entries(settings(fleet, site, modelSha256)).map(([name, value]) => `${name}=${word(value)}`);
   return [

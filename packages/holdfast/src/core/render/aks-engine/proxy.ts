@@ -48,12 +48,12 @@ function directTargets(fleet: Fleet, site: HubSite, proxy: Proxy): readonly stri
   ];
 }
 
-/** For `/etc/environment` of the helper VM. */
+/** Formats the variables for `/etc/environment`. */
 export function environmentFile(environment: ProxyEnvironment): string {
   return environment.map(([name, value]) => `${name}="${value}"\n`).join("");
 }
 
-/** An image with a shell and chroot. Nodes pull it before the proxy is configured, so it must be in the fleet's registry. */
+/** Provides a shell and chroot. Nodes pull it before the proxy is configured, so it must be in the fleet's registry. */
 const SHELL_IMAGE = "busybox:1.37.0";
 
 /** Image to copy to the fleet's registry for sites with a proxy, and its name there. */

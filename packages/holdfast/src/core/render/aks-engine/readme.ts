@@ -14,7 +14,7 @@ export function describeCluster(fleet: Fleet, site: HubSite, hasProxy: boolean):
     `# ${site.name}: the cluster on its Azure Stack Hub`,
     "Rendered by holdfast. Don't edit this file: change the fleet file and render it again. These files contain no secrets.",
     [
-      "| file | what |",
+      "| file | purpose |",
       "| --- | --- |",
       `| \`apimodel.json\` | cluster definition for AKS Engine ${platform.engine.version} |`,
       "| `cluster.sh`, `common.sh` | settings of this site, and functions that the scripts share |",
@@ -28,21 +28,21 @@ export function describeCluster(fleet: Fleet, site: HubSite, hasProxy: boolean):
       "| `deploy.sh` | builds the cluster |",
       "| `attach-network.sh` | attaches the cluster's routes and security group to the nodes' subnet |",
       "| `scale.sh` | scales the workers to the number in the fleet file |",
-      "| `upgrade.sh` | upgrades Kubernetes to the version in the fleet file, with the base image of AKS Engine |",
+      "| `upgrade.sh` | upgrades Kubernetes to the version in the fleet file, using AKS Engine's base image |",
       "| `upgrade-os-image.sh` | rebuilds the nodes from the latest base image, without upgrading Kubernetes |",
-      "| `rotate-certs.sh` | renews the cluster's certificates; the Kubernetes API is unavailable meanwhile |",
+      "| `rotate-certs.sh` | renews the cluster's certificates; the Kubernetes API is unavailable during the rotation |",
       "| `get-logs.sh` | collects the nodes' logs and encrypts them |",
       "| `unlock.sh` | shows an unfinished operation, and can mark it as finished so that others can run |",
     ].join("\n"),
     [
       "## Steps",
       "",
-      `1. Use the helper machine of \`arm/${site.name}\`, which has all tools. On another VM that can reach the nodes' subnet, first run \`helper-vm/install-engine.sh\`. Keep the VM, because scaling and upgrades must run there.`,
+      `1. Use the helper machine from \`arm/${site.name}\`, which has all the tools. You can use another VM if it can reach the nodes' subnet: in that case, first run \`helper-vm/install-engine.sh\`. Keep the VM, because scaling and upgrades must run there.`,
       `2. Run \`./deploy.sh\` (half an hour or more), then \`./attach-network.sh\`${
         cluster.networkPlugin === "kubenet"
           ? ", which attaches routes: without them, pods can only reach pods on the same node"
           : ", which attaches the cluster's security group to the nodes' subnet"
-      }. You can run both again.`,
+      }. Both are safe to rerun.`,
       ...(hasProxy ? ["3. Run `kubectl apply -f node-proxy.yaml`. Nodes then pull images through the proxy."] : []),
     ].join("\n"),
     [
@@ -67,11 +67,11 @@ export function describeCluster(fleet: Fleet, site: HubSite, hasProxy: boolean):
       "| `HOLDFAST_AGE_IDENTITY` | file with the age identity that decrypts the stored output; `deploy.sh` needs it only to continue after an interruption |",
       "| `HOLDFAST_SSH_KEY` | file with the nodes' private SSH key, for `rotate-certs.sh` and `get-logs.sh` |",
       "| `HOLDFAST_STATE_DIR` | folder for the encrypted output; default `~/.local/state/holdfast/aks-engine` |",
-      "| `REQUESTS_CA_BUNDLE` | certificate authorities for az; default: those of the system, which AKS Engine also uses. If the Hub has your own authority, add it to the system |",
+      "| `REQUESTS_CA_BUNDLE` | CA bundle for az; default: the system trust store, which AKS Engine also uses. If the Hub uses a private CA, add it to the trust store |",
       "| `HOLDFAST_WORK_DIR` | a memory-backed folder (tmpfs); default `$XDG_RUNTIME_DIR` or `/dev/shm` |",
     ].join("\n"),
     [
-      "## The output contains all keys of the cluster",
+      "## AKS Engine's output contains all of the cluster's private keys",
       "",
       "The scripts store it encrypted, with a new file for every change, and decrypt it only in memory while a command runs (disable or encrypt swap on the VM).",
       "Copy `HOLDFAST_STATE_DIR` to a place outside this Hub after each command, because it is required to scale or upgrade the cluster.",

@@ -8,7 +8,7 @@ export const PLACEHOLDERS = { subscription: "SUBSCRIPTION_ID", clientId: "CLIENT
 
 const GUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
-/** Undefined if the file has the subscription's name: deploy.sh then reads the ID from its environment. */
+/** Returns undefined if the fleet file gives the subscription by name. deploy.sh then reads the ID from its environment. */
 export function subscriptionId({ platform }: HubSite): string | undefined {
   return GUID.test(platform.subscription) ? platform.subscription.toLowerCase() : undefined;
 }
@@ -39,7 +39,7 @@ export function subnetId(site: HubSite): string | undefined {
   ].join("/");
 }
 
-/** A vault without a resource ID is in the cluster's resource group. */
+/** A vault given by name instead of resource ID is assumed to be in the cluster's resource group. */
 export function keyVaultId(site: HubSite, { vault }: KeyVaultSecret): string {
   if (vault.startsWith("/")) return vault;
   const subscription = subscriptionId(site) ?? PLACEHOLDERS.subscription;

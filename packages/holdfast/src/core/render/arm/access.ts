@@ -19,7 +19,7 @@ export function assignmentsAt({ fleet, name }: HubPlace): readonly Assignment[] 
 }
 
 /**
- * Role assignments for groups, never for individual users, in the cluster's resource group. Members of a nested group get the role through the
+ * Assigns roles in the cluster's resource group. Only groups get roles, never individual users. Members of a nested group get the role through the
  * directory, so Resource Manager needs no assignment for them.
  */
 export function accessTemplate(place: HubPlace): Template | undefined {

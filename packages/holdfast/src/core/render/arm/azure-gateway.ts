@@ -17,7 +17,7 @@ const ADDRESS = "Microsoft.Network/publicIPAddresses";
 const GATEWAY = "Microsoft.Network/virtualNetworkGateways";
 
 /**
- * Current gateway sizes in public Azure, by the size in the fleet file. Azure no longer creates the older ones, and migrates existing ones to these
+ * Maps the fleet file's gateway SKUs to the current ones in public Azure. Azure no longer creates the older ones, and migrates existing ones to these
  * (azure-docs includes/vpn-gateway-deprecate-sku-faq.md, vpn-gateway/gateway-sku-upgrade).
  */
 const SIZES: Readonly<Record<VpnGatewaySku, string>> = {
@@ -79,7 +79,7 @@ function networkParameters({ sku = "VpnGw1", planned }: AzurePlace): Record<stri
           createVirtualNetwork: {
             type: "bool" as const,
             about:
-              "Whether to create the virtual network. Only for the first deployment: later, it would delete other subnets.",
+              "Whether to create the virtual network. Enable this only for the first deployment. Later, it would delete other subnets.",
             fromShell: "$CREATE_NETWORK",
           },
         }),
@@ -125,7 +125,7 @@ function outputsOf(place: AzurePlace): Record<string, Output> {
   };
 }
 
-/** All these sizes support a policy, so it is always set. It is the same as the default of Hub gateways that don't support one. */
+/** Always sets the IPsec policy, because all these SKUs support one. It matches the default of Hub gateways that can't be configured. */
 function tunnels(place: AzurePlace): Template {
   return tunnelsTemplate({
     name: place.name,

@@ -13,7 +13,7 @@ export function azurePage(fleet: Fleet): string {
   const group = shellQuote(first?.resourceGroup ?? "");
   const sections = [
     `# ${fleet.name} in public Azure`,
-    "Rendered by holdfast. Don't edit this file: change the fleet file and render it again. You can repeat each step. These resources contain no personal data: the application and its data are at the sites.",
+    "Rendered by holdfast. Don't edit this file: change the fleet file and render it again. Each step is safe to repeat. These resources contain no personal data: the application and its data are at the sites.",
     '```sh\nunset AZURE_CONFIG_DIR\naz cloud set --name AzureCloud\naz login\naz account set --subscription "$AZURE_SUBSCRIPTION"\naz group create --name ' +
       `${group} --location "$AZURE_LOCATION"\n\`\`\``,
     ...templates.flatMap((template) => [
@@ -31,7 +31,7 @@ const titles: Readonly<Record<string, string>> = {
   "container-registry": "Images and charts",
   "log-analytics": "Metrics, logs and alerts",
   "traffic-manager": "Traffic Manager",
-  "dns-delegation": "DNS of the application",
+  "dns-delegation": "DNS for the application",
 };
 
 const CONNECTION: StoredValue = { scope: "fleet", name: "azure-monitor", key: "connection-string" };
@@ -53,13 +53,13 @@ function notes({ traffic, registry, delivery, monitoring }: Fleet): Readonly<Rec
       `The template creates a lock, so deploy it as Owner. ${delivery.kind === "none" ? "" : "The pipeline (`PIPELINE_OBJECT_ID`) can read secrets, and store the logins that it creates. "}The group \`VAULT_ADMINISTRATORS_OBJECT_ID\` can set and delete them. A deployment removes all other access policies.`,
     ],
     "container-registry": [
-      `The clusters pull images from ${registry.server} with the service principals that built them. Assigning that role requires Owner, or User Access Administrator in addition to Contributor, also for the pipeline.`,
+      `The clusters pull images from ${registry.server} with the service principals that built them. To assign the pull role, you (and the pipeline) must be Owner, or both Contributor and User Access Administrator.`,
       '```sh\nROLE_ACRPULL=$(az role definition list --name AcrPull --query "[0].name" --output tsv)\n```',
     ],
     "log-analytics": [
       monitoring.alertMail === undefined
         ? "**Alerts are not sent**, because the fleet file has no `monitoring.alertMail`."
-        : `Alerts are sent to ${monitoring.alertMail}, who gets a confirmation from Azure when the group is created. They use data that has reached Azure, which is minutes old, and missing if a site can't send.`,
+        : `Alerts are sent to ${monitoring.alertMail}. Azure sends a confirmation there when it creates the action group. Alerts only see data that has reached Azure, which takes a few minutes. A disconnected site sends none.`,
     ],
     "traffic-manager": [
       `After at most ${down} s, Traffic Manager no longer returns a failed site. Resolvers cache an answer for another ${traffic.ttlSeconds} s (predicted).`,

@@ -13,14 +13,14 @@ export function azurePlacePage(place: AzurePlace): string {
   const [network = "", connections = ""] = gatewayTemplates(place).map(deployCommand);
   const sections = [
     `# ${name} in public Azure`,
-    "VPN of this site. Rendered by holdfast. Don't edit this file: change the fleet file and render it again. You can repeat each step.",
+    "These steps set up this site's VPN. Rendered by holdfast. Don't edit this file: change the fleet file and render it again. Each step is safe to repeat.",
     clusterText(place),
     "## Sign in",
     code(signIn(place)),
     "## Phase 1: network and VPN gateway",
     planned.exists
-      ? `\`${planned.virtualNetwork}\` exists, and only gets the gateway's subnet. Compare the output \`addressSpaces\` with the fleet file. If it already has a VPN gateway, add \`createVpnGateway=false\` here, and its name in phase 2.`
-      : `Creates \`${planned.virtualNetwork}\` if it doesn't exist. It must not be deployed again later, because that would delete other subnets.`,
+      ? `\`${planned.virtualNetwork}\` already exists, so only the gateway's subnet is added. Compare the output \`addressSpaces\` with the fleet file. If it already has a VPN gateway, add \`createVpnGateway=false\` here, and pass the gateway's name in phase 2.`
+      : `Creates \`${planned.virtualNetwork}\` if it doesn't exist. Don't redeploy the network later, because that would delete other subnets.`,
     `\`gatewayRange\` (${planned.gatewayRange}) must be free. The subnet gets no security group and no route table.`,
     ...(planned.exists ? [] : [code(lookForNetwork(place))]),
     code(network),
@@ -32,7 +32,7 @@ export function azurePlacePage(place: AzurePlace): string {
     keysText(place),
     `Both ends use the same policy: ${Object.entries(IPSEC_POLICY)
       .map(([field, value]) => `${field} ${value}`)
-      .join(", ")}. It is the default of Hub gateways with size Basic.`,
+      .join(", ")}. This is the default for Hub gateways with the Basic SKU.`,
     code(connections),
   ];
   return `${sections.join("\n\n")}\n`;
@@ -56,7 +56,7 @@ function signIn({ region, planned, fleet }: AzurePlace): string {
     "unset AZURE_CONFIG_DIR",
     "az cloud set --name AzureCloud",
     "az login",
-    ...(vault === undefined ? [] : [`# The subscription with the vault ${vault.name}.`]),
+    ...(vault === undefined ? [] : [`# Select the subscription that contains the vault ${vault.name}.`]),
     'az account set --subscription "$AZURE_SUBSCRIPTION"',
     ...(vault === undefined ? [] : ["SUBSCRIPTION_ID=$(az account show --query id --output tsv)"]),
     "WORK=$(mktemp -d)",
@@ -97,6 +97,6 @@ function peerAddresses({ fleet, peers }: AzurePlace): string {
 function keysText({ fleet, name, peers }: AzurePlace): string {
   const vault = publicVault(fleet);
   return vault === undefined
-    ? `Write the key of each tunnel, the same as at its other end, to ${peers.map(({ member }) => `\`$WORK/${sharedKeySecret(name, member.name)}\``).join(", ")}. Delete the files afterwards.`
-    : `Resource Manager reads the keys of the tunnels from \`${vault.name}\`. To deploy, you need a role with \`Microsoft.KeyVault/vaults/deploy/action\` on it, such as Contributor.`;
+    ? `Both ends of a tunnel must use the same pre-shared key. Write each tunnel's key to ${peers.map(({ member }) => `\`$WORK/${sharedKeySecret(name, member.name)}\``).join(", ")}. Delete the files afterwards.`
+    : `Resource Manager reads the tunnels' pre-shared keys from \`${vault.name}\`. To deploy, you need a role with \`Microsoft.KeyVault/vaults/deploy/action\` on it, such as Contributor.`;
 }

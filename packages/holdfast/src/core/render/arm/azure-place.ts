@@ -47,7 +47,7 @@ export function azurePlaces(fleet: Fleet): readonly AzurePlace[] {
   });
 }
 
-/** The nearest Azure region doesn't show whether a site is in Azure. Only the type of its cluster does: AKS, or Azure Red Hat OpenShift. */
+/** Detects Azure from the distribution (AKS or Azure Red Hat OpenShift). `azureRegion` isn't enough, because it may just be the nearest region. */
 function isAzure(distribution: string | undefined): boolean {
   return distribution !== undefined && /^(?:aks|aro|azure)\b/i.test(distribution);
 }

@@ -1,7 +1,7 @@
 /**
  * API versions of the templates for public Azure. The templates are validated with the schemas of these versions, which Azure supports for years
  * (azure-resource-manager-schemas@a145443). There are no such schemas for locks, Microsoft.Insights and VPN gateways: the fields of
- * Microsoft.Insights are from learn.microsoft.com/azure/templates. Current gateway sizes need a newer version than that of the schema, so their
+ * Microsoft.Insights are from learn.microsoft.com/azure/templates. Current gateway SKUs need a newer API version than the schema covers, so their
  * templates use only fields of version 2018-11-01, and are validated with it.
  */
 export const azureVersions = {

@@ -20,7 +20,7 @@ import jenkins from "./scripts/register-jenkins.sh" with { type: "text" };
 export const AGENT_SECRET = "pipeline-agent";
 
 /**
- * Machine for the pipeline agent at a site that hosted agents can't reach (R133-R138). The agent requests work from its server and needs no
+ * Machine for the pipeline agent at a site that hosted agents can't reach (R133-R138). The agent polls its server and needs no
  * incoming connections, so its rules allow only outgoing HTTPS and the destinations in the fleet file.
  */
 export function agentTemplate(place: HubPlace): Template | undefined {
@@ -105,8 +105,8 @@ function agentRules(place: HubPlace): readonly SecurityRule[] {
       from: [`[${parameter("operatorRange")}]`],
       ports: [22],
     }),
-    out("allow-https", "The pipelines' server, the Hub's endpoints, registries and the Kubernetes API.", "Tcp", [443]),
-    out("allow-dns-udp", "Names.", "Udp", [53]),
+    out("allow-https", "The pipeline server, the Hub's endpoints, registries and the Kubernetes API.", "Tcp", [443]),
+    out("allow-dns-udp", "DNS.", "Udp", [53]),
     out("allow-dns-tcp", "DNS over TCP, for long answers.", "Tcp", [53]),
     ...(others.length === 0
       ? []

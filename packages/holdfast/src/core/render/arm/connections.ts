@@ -46,7 +46,7 @@ interface TunnelEnd {
 }
 
 /**
- * Phase 2: this site's ends of its tunnels, deployed when the gateways of all peers have addresses. Two Hubs share one connection for everything,
+ * Phase 2: this site's ends of its tunnels, deployed when the gateways of all peers have addresses. All traffic between two Hubs shares one connection,
  * because all gateways of a Hub have the same public address.
  */
 export function connectionsTemplate(place: HubPlace, planned: PlannedNetwork): Template | undefined {
@@ -100,7 +100,7 @@ function peerParameters(end: TunnelEnd, peer: SiteName): readonly (readonly [str
 
 function tunnelResources(end: TunnelEnd, { member }: Peer): readonly Resource[] {
   const name = pairName(end.name, member.name);
-  // The schema requires `properties` in addition to the ID, so they are empty.
+  // The schema requires `properties` in addition to the ID, so pass an empty object.
   const gateway = { id: `[${idOf(GATEWAY, expression(parameter("vpnGatewayName")))}]`, properties: {} };
   return [
     end.resource(LOCAL_GATEWAY, name, {

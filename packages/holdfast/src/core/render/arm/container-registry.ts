@@ -8,7 +8,7 @@ const REGISTRY = "Microsoft.ContainerRegistry/registries";
 
 /**
  * Registry for images and charts (R24). Clusters pull images with the identity that built them (R25), which has no other permissions there, and no
- * passwords are needed. Azure doesn't know identities of AD FS, so such sites use a pull secret.
+ * passwords are needed. Azure doesn't recognize AD FS identities, so such sites use a pull secret.
  */
 export function containerRegistryTemplate({ registry, sites }: Fleet): Template | undefined {
   if (registry.kind !== "azure-container-registry") return undefined;

@@ -12,7 +12,7 @@ export interface NameServer {
 /** Name servers change only with the fleet file. The sites' own answers have the same TTL. */
 export const DELEGATION_TTL_SECONDS = 300;
 
-/** Names of the servers as in the sites' own answers: an address becomes `ns<n>` inside the zone, a host name is used as it is. */
+/** Returns the same server names that the sites serve. An IP address becomes `ns<n>` inside the zone, and a host name stays unchanged. */
 export function nameServers(fleet: Fleet): readonly NameServer[] {
   const hosts = membersOf(fleet).flatMap(({ addresses }) => addresses.dns?.host ?? []);
   return hosts.map((host, index) =>

@@ -19,11 +19,11 @@ export const toolsParameters: Readonly<Record<string, Parameter>> = {
 
 export const operatorRange: Parameter = {
   type: "string",
-  about: "Allowed sources for SSH: a range, or the tag for all connected networks.",
+  about: "Allowed sources for SSH: an address range, or VirtualNetwork for all connected networks.",
   byDefault: "VirtualNetwork",
 };
 
-/** The machine that builds the cluster. It is kept, because scaling and upgrades must run on the same one. */
+/** The machine that builds the cluster. It is kept, because scaling and upgrades must also run there. */
 export function helperTemplate(place: HubPlace): Template {
   return machineTemplate(place, {
     what: "helper",

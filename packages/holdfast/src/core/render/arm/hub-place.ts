@@ -66,7 +66,7 @@ export interface PlannedNetwork {
   readonly exists: boolean;
   readonly addressSpaces: readonly string[];
   readonly nodes: { readonly name: string; readonly range: string };
-  /** Subnet for the helper machine and the pipeline agent. Undefined if there is no space: then they use the nodes' subnet. */
+  /** Subnet for the helper machine and the pipeline agent. Undefined if no address range is free. They then use the nodes' subnet. */
   readonly helpers: { readonly name: string; readonly range: string } | undefined;
   readonly gatewayRange: string | undefined;
 }

@@ -5,8 +5,9 @@ import tools from "./scripts/install-tools.sh" with { type: "text" };
 import proxyShell from "./scripts/proxy.sh" with { type: "text" };
 
 /**
- * Beginning of each machine's script: proxy settings and tools. The tools come from one folder, on a mirror or in the Hub's storage, so that
- * connected and disconnected sites work the same way. A checksum protects the list of files, and the list contains the checksums of the files.
+ * Renders the start of each machine's script, which sets up the proxy and installs tools. The tools come from one folder, on a mirror or in the Hub's
+ * storage, so that connected and disconnected sites work the same way. A checksum protects the list of files, and the list contains the checksums of
+ * the files.
  */
 export function installTools(place: HubPlace): string {
   return shellScript(tools, {}, { proxy: proxySettings(place) });

@@ -32,9 +32,9 @@ export function vaultAdministrators(extra: readonly SecretPermission[] = []): Va
 }
 
 /**
- * The pipeline reads secrets and stores those that it creates: kubeconfigs, a gateway's address. Key Vault has no permissions for single secrets,
- * so it could change any, but not delete them. The vault task of Azure Pipelines also needs `list` (azure-pipelines-tasks AzureKeyVaultV2); our
- * scripts don't.
+ * The pipeline reads secrets and stores those that it creates: kubeconfigs, a gateway's address. Key Vault can't grant access to individual secrets,
+ * so the pipeline can change any of them. It can't delete them. The vault task of Azure Pipelines also needs `list` (azure-pipelines-tasks
+ * AzureKeyVaultV2); our scripts don't.
  */
 export function vaultPipeline({ delivery }: Fleet): readonly VaultPersona[] {
   if (delivery.kind === "none") return [];

@@ -17,7 +17,7 @@ export function locksTemplate(place: HubPlace, planned: PlannedNetwork): Templat
     value: planned.virtualNetwork,
   };
   if (planned.gatewayRange === undefined) return { parameters: { virtualNetworkName }, resources: [network] };
-  const vpnGatewayName: Parameter = { type: "string", about: "Its VPN gateway.", value: gateway };
+  const vpnGatewayName: Parameter = { type: "string", about: "The network's VPN gateway.", value: gateway };
   return {
     parameters: { virtualNetworkName, vpnGatewayName },
     resources: [

@@ -134,7 +134,7 @@ function scheduledQueryRule(rule: QueryRule, fleet: string, workspaceId: string,
 
 const SITE = 'site = tostring(Properties["holdfast.site"])';
 
-/** Saved queries for troubleshooting (R30). They use the collector's data, because the tables of Azure's own agent are empty with AKS Engine. */
+/** Saved queries for troubleshooting (R30). They use the collector's data, because Azure's own agent doesn't run on AKS Engine clusters. */
 const searches: Readonly<Record<string, { readonly title: string; readonly query: string }>> = {
   "nodes-not-ready": {
     title: "Nodes that aren't ready, by site",

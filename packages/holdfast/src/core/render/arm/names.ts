@@ -32,7 +32,7 @@ export function sharedKeySecret(site: SiteName, peer: SiteName): string {
   return `vpn-${first}-${second}`;
 }
 
-/** Shell variable in the instructions for a value from another site. */
+/** Returns the shell variable that the instructions use for a value that is only known at deployment time. */
 export function shellVariable(what: string, name: string): string {
   return `$${what}_${name.replaceAll(/[^A-Za-z0-9]+/g, "_").toUpperCase()}`;
 }

@@ -63,7 +63,8 @@ function networkParameters({ peers, network }: HubPlace, planned: PlannedNetwork
     };
     parameters["operatorRange"] = {
       type: "string",
-      about: "Allowed sources for SSH to the helper machine: a range, or the tag for all connected networks.",
+      about:
+        "Allowed sources for SSH to the helper machine: an address range, or VirtualNetwork for all connected networks.",
       byDefault: "VirtualNetwork",
     };
   }
@@ -168,7 +169,7 @@ function gatewayResources(place: HubPlace, planned: PlannedNetwork): readonly Re
   ];
 }
 
-/** IDs of the address and the subnet, as expressions without brackets. */
+/** `address` and `subnet` are resource IDs, written as expressions without brackets. */
 export function routeBasedGateway(size: string, address: string, subnet: string) {
   return {
     gatewayType: "Vpn",

@@ -52,7 +52,7 @@ function securityRule({ name, about, direction, access, protocol, from, to, port
   };
 }
 
-/** A list of expressions, because one may contain several ranges. */
+/** Uses the singular field for one value, and the plural field for several. */
 function oneOrMore(one: string, several: string, values: readonly string[] = ["*"]) {
   const [first = "*", ...more] = values;
   return more.length === 0 ? { [one]: first } : { [several]: values };
@@ -113,14 +113,10 @@ export function nodeRules(place: HubPlace, planned: PlannedNetwork): readonly Se
   }
   if (network.internet.kubernetesApi)
     rules.push(
-      inbound(
-        "allow-kubernetes-api",
-        "According to the fleet file, the Kubernetes API is reachable from the Internet.",
-        {
-          protocol: "Tcp",
-          ports: [443],
-        },
-      ),
+      inbound("allow-kubernetes-api", "The Kubernetes API, which the fleet file exposes to the Internet.", {
+        protocol: "Tcp",
+        ports: [443],
+      }),
     );
   return [...rules, ...peerRules(place), nobodyElse("Inbound")];
 }

@@ -25,7 +25,7 @@ export function sitePage(place: HubPlace): string {
   const groups = [...new Set(templates.map(({ resourceGroup }) => resourceGroup))];
   const sections = [
     `# ${name} on Azure Stack Hub`,
-    `Templates for API profile ${platform.apiProfile}. Rendered by holdfast. Don't edit this file: change the fleet file and render it again. You can repeat each step.`,
+    `These templates use API profile ${platform.apiProfile}. Rendered by holdfast. Don't edit this file: change the fleet file and render it again. Each step is safe to repeat.`,
     "The parameters files contain values from the fleet file, and references to secrets that Resource Manager reads from the vault. All other values come from shell variables, as shown in the commands.",
     "## Sign in",
     code(signIn(place)),
@@ -40,8 +40,8 @@ export function sitePage(place: HubPlace): string {
     ...step(
       "helper-vm",
       "The helper machine",
-      `The machine has no public address. \`TOOLS_URL\` is the URL of a folder that ${name} can reach, on a mirror or in the Hub's storage. \`TOOLS_SHA256\` is the checksum of its file SHA256SUMS, which lists aks-engine-azurestack (release ${platform.engine.version}), az, kubectl, helm, jq and age. If the Hub's certificates are from your own authority, add its certificate as a \`.crt\` file.`,
-      'The Hub\'s marketplace must contain "Custom Script for Linux 2.0" and an Ubuntu 22.04 image. Parameters can select another image.',
+      `The machine has no public address. \`TOOLS_URL\` is the URL of a folder that ${name} can reach, on a mirror or in the Hub's storage. \`TOOLS_SHA256\` is the checksum of its file SHA256SUMS, which lists aks-engine-azurestack (release ${platform.engine.version}), az, kubectl, helm, jq and age. If the Hub uses a private CA, add the CA's certificate as a \`.crt\` file.`,
+      'The Hub\'s marketplace must contain "Custom Script for Linux 2.0" and an Ubuntu 22.04 image. To use another image, set the image parameters.',
       code(`az vm image list --location ${platform.region} --publisher Canonical --all --output table`),
     ),
     ...step("build-agent-vm", "The pipeline agent", agentText()),
@@ -60,7 +60,7 @@ function code(commands: string): string {
   return `\`\`\`sh\n${commands}\n\`\`\``;
 }
 
-/** All endpoints are derived from the portal's address. The Hub provides the rest when it is registered. */
+/** All endpoints are derived from the portal's address. az discovers the remaining ones when it registers the cloud. */
 function signIn({ platform, name }: HubPlace): string {
   const { management, storageSuffix, vaultDnsSuffix } = hubEndpoints(platform);
   const tenant = platform.identity === "adfs" ? "adfs" : '"$TENANT_ID"';
@@ -70,7 +70,7 @@ function signIn({ platform, name }: HubPlace): string {
       ? '--password @"$CLIENT_SECRET_FILE"'
       : '--certificate "$CLIENT_CERTIFICATE_FILE"';
   return [
-    "# Use a separate configuration, to stay signed in to the cloud with the fleet's secrets.",
+    "# Use a separate az configuration, so that you stay signed in to the cloud that holds the fleet's secrets.",
     `export AZURE_CONFIG_DIR="$HOME/.azure-${name}"`,
     "# az has its own list of certificate authorities. Use the system trust store, which may include the Hub's.",
     "export REQUESTS_CA_BUNDLE=/etc/ssl/certs/ca-certificates.crt",
@@ -89,7 +89,7 @@ function vaultText(place: HubPlace): string {
   const pipeline = isFleetVault(place.fleet, vault)
     ? " It also contains the secrets of the pipeline (`PIPELINE_OBJECT_ID`)."
     : "";
-  return `\`${vault.name}\` must be on this Hub, because Resource Manager reads secrets only from its own vaults. It does so for every user who can deploy here. The group \`VAULT_ADMINISTRATORS_OBJECT_ID\` manages the secrets.${pipeline} A deployment removes all other access policies.`;
+  return `\`${vault.name}\` must be on this Hub, because Resource Manager reads secrets only from its own vaults. Any user who can deploy here can use these secrets in a template. The group \`VAULT_ADMINISTRATORS_OBJECT_ID\` manages the secrets.${pipeline} A deployment removes all other access policies.`;
 }
 
 /** Reads secrets from files that only their owner can read, so that they appear neither in a command line nor in the shell's history. */
@@ -106,7 +106,7 @@ function secretsSection(place: HubPlace): readonly string[] {
     "umask 077",
     ...(copied
       ? [
-          "# Copy the keys of tunnels and the service principal's secret from the fleet's vault. Fill that first: access/_secrets/README.md.",
+          "# Copy the tunnel keys and the service principal's secret from the fleet's vault. Populate that vault first: see access/_secrets/README.md.",
           `HUB_AZURE_CONFIG_DIR="$HOME/.azure-${place.name}" AZURE_CONFIG_DIR="$HOME/.azure" ../../access/${place.name}/fill-hub-vault.sh`,
         ]
       : []),
@@ -115,7 +115,7 @@ function secretsSection(place: HubPlace): readonly string[] {
       // The fleet's vault already contains the key, and the other end needs the same one.
       if (place.fleet.access.secrets.kind !== "kubernetes")
         return [
-          `# The key of the tunnel to ${member.name}, in a file that only you can read: ${providerOf(place.fleet).where(tunnelKey(place.name, member.name))} of the fleet's vault.`,
+          `# Save the key of the tunnel to ${member.name} in a file that only you can read. It is ${providerOf(place.fleet).where(tunnelKey(place.name, member.name))} in the fleet's vault.`,
           put(secret, secret),
         ];
       // One end generates the key: the first by name, unless the other end has no rendered templates.
@@ -123,7 +123,7 @@ function secretsSection(place: HubPlace): readonly string[] {
       return [
         here
           ? `# Run once: generate the pre-shared key for the tunnel to ${member.name}. Copy the file to the other end, which needs the same key.`
-          : `# The key of the tunnel to ${member.name}, which generates it: copy the file from there.`,
+          : `# The key of this tunnel is generated at ${member.name}. Copy the file from there.`,
         ...(here ? [`openssl rand -base64 36 | tr -d '\\n' > "$WORK/${secret}"`] : []),
         put(secret, secret),
       ];
@@ -153,7 +153,7 @@ function accessText(place: HubPlace): string {
       `${shellVariable("ROLE", role).slice(1)}=$(az role definition list --name ${shellQuote(role)} --query "[0].name" --output tsv)`,
   );
   return [
-    "Create the groups in the directory, which also shows their object IDs.",
+    "Create the groups in the directory, and note their object IDs.",
     lines.join("\n"),
     code(lookUps.join("\n")),
   ].join("\n\n");
@@ -164,12 +164,12 @@ function networkText(network: PlannedNetwork | undefined): string {
   const { exists, virtualNetwork, resourceGroup, nodes, helpers } = network;
   return [
     exists
-      ? `\`${virtualNetwork}\` exists. Only the subnets listed here are changed. Compare the output \`addressSpaces\` with the fleet file. If it already has a VPN gateway, add \`createVpnGateway=false\` here, and its name in phase 2.`
+      ? `\`${virtualNetwork}\` exists. Only the subnets listed here are changed. Compare the output \`addressSpaces\` with the fleet file. If it already has a VPN gateway, add \`createVpnGateway=false\` here, and pass the gateway's name in phase 2.`
       : `Creates \`${virtualNetwork}\`.`,
     ...(helpers === undefined
       ? []
       : [`\`helperRange\` (${helpers.range}) was chosen automatically: check that it is free.`]),
-    "A deployment replaces the subnet, so the attached route table is passed as a parameter. If it gets lost, `attach-network.sh` attaches it again.",
+    "A deployment replaces the subnet, so the attached route table is passed as a parameter. If the route table gets detached, run `attach-network.sh` again.",
     code(
       `ROUTE_TABLE_ID=$(az network vnet list --resource-group ${shellQuote(resourceGroup)} --output tsv \\\n  --query ${shellQuote(`[?name=='${virtualNetwork}'].subnets[] | [?name=='${nodes.name}'].routeTable.id | [0]`)})`,
     ),
@@ -187,7 +187,7 @@ function gatewayText({ name }: HubPlace, { resourceGroup }: PlannedNetwork): str
 }
 
 function agentText(): string {
-  return "The agent needs only outgoing HTTPS connections, and can be reached only by operators. The folder of `TOOLS_URL` must also contain the agent (vsts-agent-linux-x64-*.tar.gz) for Azure Pipelines, or the runner (actions-runner-linux-x64-*.tar.gz) for GitHub Actions.";
+  return "The agent needs only outgoing HTTPS connections, and can be reached only by operators. The folder at `TOOLS_URL` must also contain the agent (vsts-agent-linux-x64-*.tar.gz) for Azure Pipelines, or the runner (actions-runner-linux-x64-*.tar.gz) for GitHub Actions.";
 }
 
 function connectionsText(place: HubPlace): string {
@@ -203,17 +203,19 @@ function connectionsText(place: HubPlace): string {
     .join(", ");
   return [
     `Wait until phase 1 is complete at ${peers.map(({ name }) => name).join(", ")}, and set ${peers.map(({ name }) => `\`${shellVariable("GATEWAY_ADDRESS", name).slice(1)}\``).join(", ")}.`,
-    ...(hubs.length === 0 ? [] : [`Both Hubs of a connection deploy their half; the other one is ${hubs.join(", ")}.`]),
-    ...azure.map((name) => `${name} is in public Azure: see \`arm/${name}\` for its half.`),
+    ...(hubs.length === 0
+      ? []
+      : [`Each Hub deploys its own end of a tunnel, so also run phase 2 at ${hubs.join(", ")}.`]),
+    ...azure.map((name) => `${name} is in public Azure: see \`arm/${name}\` for its end of the tunnel.`),
     ...(others.length === 0
       ? []
       : [
           `${others.join(", ")} isn't on a Hub: set up its gateway there, with the same key and the address ranges of ${place.name}.`,
         ]),
     ...(place.network.vpnGateway?.sku === "Basic"
-      ? ["A gateway of size Basic uses the Hub's default policy."]
+      ? ["A gateway with the Basic SKU uses the Hub's default policy."]
       : [`Both ends use the same policy: ${policy}.`]),
-    "Packets in a tunnel are smaller. At other gateways, limit the TCP segment size (MSS) to 1350 bytes.",
+    "Tunnels have a lower MTU. On other gateways, clamp the TCP MSS to 1350 bytes.",
   ].join("\n\n");
 }
 

@@ -19,7 +19,7 @@ export interface TrafficEndpoint {
   readonly subnets?: readonly string[];
 }
 
-/** Endpoints in order of preference, if the method has one. Nested profiles first, as they are deployed. */
+/** Returns the profiles in deployment order, nested ones first. Endpoints are in order of preference if the routing method has one. */
 export function trafficProfiles(policy: TrafficPolicy, sites: readonly SiteName[]): readonly TrafficProfile[] {
   if (policy.kind !== "nested") return profilesOf("", policy, sites);
   const endpoints = policy.children.map((child): TrafficEndpoint => ({
@@ -43,8 +43,8 @@ const METHODS = {
 } as const;
 
 /**
- * Traffic Manager's methods Geographic and Subnet assign one endpoint to a user, without an alternative if it is down. So each of these
- * endpoints is a nested profile, which contains the other sites as alternatives.
+ * Traffic Manager's methods Geographic and Subnet map each user to one endpoint, with no fallback if it is down. So each of these
+ * endpoints is a nested profile, which contains the other sites as fallbacks.
  */
 function profilesOf(name: string, policy: SimpleTrafficPolicy, sites: readonly SiteName[]): readonly TrafficProfile[] {
   const direct = (site: SiteName): TrafficEndpoint => ({ name: site, to: { site } });

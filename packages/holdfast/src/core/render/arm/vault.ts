@@ -2,7 +2,7 @@ import type { Fleet } from "../../spec/index.ts";
 import type { HubPlace } from "./hub-place.ts";
 import { resourceName } from "./names.ts";
 
-/** Placeholder for the subscription's ID, if the fleet file has its name. The page next to the files explains how to replace it. */
+/** Placeholder for the subscription's ID, if the fleet file gives only its name. The site's README explains how to replace it. */
 export const SUBSCRIPTION_ID = "__SUBSCRIPTION_ID__";
 
 const VAULT_ID = /^\/subscriptions\/[^/]+\/resourceGroups\/([^/]+)\/providers\/Microsoft\.KeyVault\/vaults\/([^/]+)$/i;

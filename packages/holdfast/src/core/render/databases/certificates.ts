@@ -54,7 +54,7 @@ export function certificate({ fleet }: SiteContext, store: Store, wanted: Server
   };
 }
 
-/** The application's Secret has the same format as with holdfast's own servers, so that users stay the same when a store moves to an operator. */
+/** The application's Secret has the same format as with holdfast's own servers, so that clients need no change when a store moves to an operator. */
 export function applicationSecret(store: Store): string {
   return secretNames(store.name).application;
 }

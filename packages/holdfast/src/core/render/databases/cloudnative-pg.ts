@@ -113,7 +113,7 @@ function archiver(store: PostgresqlStore, site: SiteName) {
   };
 }
 
-/** Connection between sites. The primary identifies its synchronous standbys by `application_name`. */
+/** Describes the connection to one site's cluster. The primary identifies its synchronous standbys by `application_name`. */
 function externalCluster({ fleet, name: self }: SiteContext, store: PostgresqlStore, site: SiteName) {
   const host = membersOf(fleet).find(({ name }) => name === site)?.addresses.peering.dataHost ?? site;
   const secret = replicationSecret(store);

@@ -47,7 +47,7 @@ function filesOf(context: SiteContext, store: Store): readonly NamedManifests[] 
   return [...servers, ...restoreFiles(context, store)];
 }
 
-/** Puts the restore next to the restored store, and the test restore next to the backups. */
+/** Renders the restore example at the store's primary site, and the test restore at the site that stores the backups. */
 function restoreFiles(context: SiteContext, store: Store): readonly NamedManifests[] {
   const { fleet, name } = context;
   const backup = backupOf(fleet, store);

@@ -20,8 +20,8 @@ export function rehearsalName(store: Store): string {
 }
 
 /**
- * The application's namespace blocks all connections by default. These policies allow those of an operator's servers, as the family `kubernetes`
- * does for holdfast's own.
+ * The application's namespace blocks all connections by default. These policies allow traffic for an operator's servers, as the `kubernetes` family
+ * does for holdfast's servers.
  */
 export function operatedPolicies(context: SiteContext, store: Store, pods: OperatedPods): readonly Manifest[] {
   const { fleet } = context;

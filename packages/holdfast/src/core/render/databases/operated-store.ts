@@ -22,7 +22,7 @@ export interface OperatedStore {
   readonly after: readonly SiteName[];
   /** Field of the resource that moves the primary, and its value in the rendered file. */
   readonly leader?: { readonly field: string; readonly value: string };
-  /** For `kubectl wait --for`. */
+  /** Readiness condition for `kubectl wait --for`. */
   readonly ready: string;
   /** Number and selector of the pods. Before the set is configured, its members can only be running, not ready. */
   readonly pods?: { readonly selector: string; readonly count: number };
@@ -40,7 +40,7 @@ export function operatedStoresAt(fleet: Fleet, member: Member): readonly Operate
 const CERTIFICATES = ["certificates.cert-manager.io", "issuers.cert-manager.io"];
 
 /**
- * A standby starts by copying the primary, which its operator tries only a few times, so the primary's site is first
+ * A standby starts by copying the primary, and its operator retries that only a few times, so the primary's site is deployed first
  * (https://cloudnative-pg.io/docs/1.29/replica_cluster). `Ready` is the operator's condition for all instances.
  */
 function cloudnativePgStore(fleet: Fleet, store: PostgresqlStore, site: SiteName): OperatedStore {

@@ -31,7 +31,7 @@ export function placedMembers(fleet: Fleet, store: MongodbStore): readonly Place
 
 const SUFFIX = { voting: "", nonvoting: "-nv", arbiter: "-arbiter" } as const;
 
-/** The operator supports only whole numbers. Other priorities are converted in the same order, which is all that matters for elections. */
+/** The operator supports only whole numbers. Fractional priorities are replaced by their rank, because only the order matters for elections. */
 function wholePriorities({ members }: MongodbStore): ReadonlyMap<number, number> {
   const given = [...new Set(members.map(({ priority }: MongodbMember) => priority))].sort((a, b) => a - b);
   const isWhole = given.every((priority) => Number.isInteger(priority));

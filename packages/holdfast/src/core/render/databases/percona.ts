@@ -249,7 +249,7 @@ function certificates(context: SiteContext, store: MongodbStore, own: readonly P
   ];
 }
 
-/** Port at the site's address for data, as used by other sites. */
+/** Exposes one member to other sites, at the site's data address. */
 function peeringService(context: SiteContext, store: MongodbStore, { pod, port }: PlacedMember): Manifest {
   return {
     apiVersion: "v1",

@@ -6,7 +6,7 @@ import { storeSecrets } from "./store-secrets.ts";
 /** Explains when to use which option, and the manual steps. */
 export function describeDatabases(fleet: Fleet): string {
   return [
-    `# Databases of ${fleet.name} by operators`,
+    `# Run the databases of ${fleet.name} with operators`,
     "",
     "Rendered by holdfast. Don't edit this file: change the fleet file and render it again.",
     "",
@@ -17,7 +17,7 @@ export function describeDatabases(fleet: Fleet): string {
     "| | holdfast's own | with an operator |",
     "| --- | --- | --- |",
     "| PostgreSQL, loss of a site | a standby at another site becomes primary automatically | change `replica.primary` at every site manually |",
-    "| PostgreSQL, one name for writes | `<store>-rw` always leads to the primary | `<store>-rw` leads to this site's own server |",
+    "| PostgreSQL, host name for writes | `<store>-rw` always points to the primary | `<store>-rw` points to the local server |",
     "| MongoDB, loss of a site | automatic election | automatic election; change the operator's main site manually |",
     "| Backups | the fleet file's targets | the same, with point-in-time recovery |",
     "",
@@ -44,7 +44,7 @@ function describeStore(fleet: Fleet, store: Store): readonly string[] {
     "",
     ...(store.engine === "postgresql" ? describePostgresql(store) : describeMongodb(fleet, store)),
     "",
-    "| Secret | keys | |",
+    "| Secret | keys | purpose |",
     "| --- | --- | --- |",
     ...storeSecrets(fleet, store).map(
       ({ name, keys, purpose }) => `| \`${name}\` | ${keys.map((key) => `\`${key}\``).join(", ")} | ${purpose} |`,
@@ -58,7 +58,7 @@ function describePostgresql(store: PostgresqlStore): readonly string[] {
   const [primary = "", ...standbys] = store.sites;
   const replicated = store.durability === "replicated" && standbys.length > 0;
   return [
-    `CloudNativePG: \`${primary}\` has the primary${standbys.length === 0 ? "" : `, ${standbys.join(" and ")} ${standbys.length === 1 ? "follows" : "follow"}`}. One server per site.`,
+    `CloudNativePG: \`${primary}\` has the primary${standbys.length === 0 ? "" : `, ${standbys.join(" and ")} ${standbys.length === 1 ? "follows" : "follow"}`}. Each site runs one server.`,
     ...(replicated
       ? [
           "",
@@ -119,7 +119,7 @@ function describeMongodb(fleet: Fleet, store: MongodbStore): readonly string[] {
 function describeBackups(fleet: Fleet, store: Store): readonly string[] {
   const backup = backupOf(fleet, store);
   const takenAt = store.engine === "postgresql" ? store.sites[0] : mainSite(store);
-  if (backup === undefined || takenAt === undefined) return ["The fleet file has no backups for it.", ""];
+  if (backup === undefined || takenAt === undefined) return ["The fleet file defines no backups for this store.", ""];
   const stores = backupStores(fleet, store, takenAt);
   const hubs = fleet.sites.filter(
     ({ name, platform }) => platform.kind === "azure-stack-hub" && stores.some((each) => each.name === name),
@@ -135,11 +135,11 @@ function describeBackups(fleet: Fleet, store: Store): readonly string[] {
       .map(
         ({ name, kind }) => `The operator supports only object storage, so it sends no backups to ${name} (${kind}).`,
       ),
-    `To restore a backup, use \`${takenAt}/${store.name}/restore.yaml.example\`${store.engine === "mongodb" ? ": insert the name that `pbm list` shows" : ", which creates a new cluster next to the existing one"}.`,
+    `To restore a backup, use \`${takenAt}/${store.name}/restore.yaml.example\`${store.engine === "mongodb" ? ": insert a backup name from `pbm list`" : ", which creates a new cluster next to the existing one"}.`,
     ...(backup.rehearsal === undefined
-      ? ["The fleet file has no test restores (`rehearsal`), so it isn't known whether backups can be restored."]
+      ? ["The fleet file schedules no test restores (`rehearsal`), so the backups are untested."]
       : [
-          "`rehearsal.yaml` restores the latest backup to a separate cluster, reads it, and deletes the cluster. The job fails if that isn't possible.",
+          "`rehearsal.yaml` restores the latest backup to a separate cluster, reads it, and deletes the cluster. The job fails if any of these steps fails.",
         ]),
     "",
   ];

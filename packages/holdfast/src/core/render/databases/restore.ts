@@ -31,7 +31,7 @@ function destinationOf({ kind, container, prefix }: BackupStore): string {
   return kind === "azure-blob" ? `azure://${path}` : `s3://${path}`;
 }
 
-/** A separate cluster from the backups that `takenAt` archives, with a new name, because CloudNativePG never restores in place. */
+/** Restores the backups of `takenAt` to a cluster with a new name, because CloudNativePG never restores in place. */
 export function cloudnativePgRestore(
   context: SiteContext,
   store: PostgresqlStore,
@@ -68,7 +68,7 @@ export function cloudnativePgRestore(
   };
 }
 
-/** A single member without TLS and without clients, for the duration of the test restore. */
+/** Renders a temporary cluster for the test restore: one member, without TLS or clients. */
 export function perconaScratch(context: SiteContext, store: MongodbStore, target: BackupStore, name: string): Manifest {
   const { fleet } = context;
   const { pullSecret } = fleet.registry;

@@ -65,7 +65,7 @@ function everywhere(store: Store): readonly StoreSecret[] {
           {
             name: `${name}-keyfile`,
             keys: ["mongodb-key"],
-            purpose: "members authenticate with it in addition to certificates, the same at every site",
+            purpose: "key file that members authenticate with in addition to certificates, the same at every site",
           },
         ]),
   ];
@@ -76,7 +76,7 @@ function credentials(stores: readonly BackupStore[]): readonly StoreSecret[] {
   return [...targets.values()].map(({ secret, kind, name }) => ({
     name: secret,
     keys: credentialKeys[kind],
-    purpose: `writes backups to ${name}`,
+    purpose: `credentials for writing backups to ${name}`,
   }));
 }
 

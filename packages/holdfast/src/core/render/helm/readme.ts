@@ -30,7 +30,7 @@ export function describeHelm(fleet: Fleet): string {
     "",
     "## Cluster add-ons",
     "",
-    "`_charts/platform.yaml` lists all charts with their versions and images, and `<site>/platform` contains their values. `holdfast apply` installs those in",
+    "`_charts/platform.yaml` lists all charts with their versions and images, and `<site>/platform` contains their values. `holdfast apply` installs the add-ons listed in",
     "`addons.install` of the fleet file. For the others, `holdfast doctor` reports what is missing.",
     ...secretsOf(fleet),
     "",
@@ -86,11 +86,11 @@ function secretsOf({ registry, monitoring, traffic }: Fleet): readonly string[] 
   const secrets = [
     ...(registry.pullSecret === undefined
       ? []
-      : [`\`${registry.pullSecret}\` in each namespace of the list: pulls images from ${registry.server}`]),
+      : [`\`${registry.pullSecret}\` in each add-on's namespace: pulls images from ${registry.server}`]),
     ...(monitoring.kind === "prometheus"
       ? [
           `\`monitoring/holdfast-alertmanager\`, key \`alertmanager.yaml\`: Alertmanager's configuration, with your mail server${monitoring.alertMail === undefined ? "" : ` and the receiver ${monitoring.alertMail}`}`,
-          "`monitoring/holdfast-grafana`, keys `admin-user`, `admin-password`: user who can change dashboards",
+          "`monitoring/holdfast-grafana`, keys `admin-user`, `admin-password`: login of the Grafana administrator",
         ]
       : []),
     ...(monitoring.kind === "azure-monitor"

@@ -20,7 +20,7 @@ export function backupsAt({ fleet, name }: Pick<SiteContext, "fleet" | "name">):
   return backedUpStores(fleet).filter(({ store, backup }) => [...store.sites, ...backup.targets].includes(name));
 }
 
-/** Site that stores the backups taken at another: the first target that is a different site (R99). */
+/** Returns the site that stores the backups taken at `site`: the first target that is a different site (R99). */
 function keeperOf(site: SiteName, { targets }: Backup): SiteName | undefined {
   return targets.find((target) => target !== site);
 }

@@ -31,7 +31,7 @@ const DATA_MOUNT = "/var/lib/holdfast";
 const RESOURCES = { requests: { cpu: "100m", memory: "256Mi" }, limits: { memory: "1Gi" } };
 const RESTORED_MEMORY = "384Mi";
 
-/** The program that takes, stores and restores a store's backups at this site. It runs separately, so that it doesn't affect the database. */
+/** Renders the workload that takes, stores and restores a store's backups at this site. It has its own pod, so that it doesn't affect the database. */
 export function renderBackups(context: SiteContext, planned: StoreBackup): readonly Manifest[] {
   const { store, backup } = planned;
   const { fleet } = context;

@@ -17,7 +17,7 @@ import { patchRendered } from "./strategic-merge.ts";
 import { secretVolume, SECRET_MOUNTS } from "./postgresql.ts";
 import { authorityFile, authorityFolder, isPostgresql, storesOf } from "./stores.ts";
 
-/** Pods of a component, with the owner's patches. */
+/** Renders a component's pod template, with the fleet file's patches applied. */
 export function podTemplate(
   context: SiteContext,
   component: Component,
@@ -125,7 +125,7 @@ function databaseSites(stores: readonly Store[]) {
   return sites.size === 0 ? {} : { annotations: { "holdfast.dev/database-sites": [...sites].join(" ") } };
 }
 
-/** libpq reads the first two, node-postgres the first and the last. One file contains the authorities of all stores. */
+/** TLS variables for clients: libpq reads the first two, node-postgres the first and the last. One file contains the CAs of all stores. */
 function postgresqlEnvironment(stores: readonly Store[]) {
   const found = stores.filter(isPostgresql);
   const [store] = found;

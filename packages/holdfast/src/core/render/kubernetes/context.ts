@@ -5,7 +5,7 @@ import type { Identity } from "../../cluster-objects/index.ts";
 /** Data that all parts of a site's manifests need. */
 export interface SiteContext {
   readonly fleet: Fleet;
-  /** Keys are names of stores; includes the witness if it has an arbiter. */
+  /** Sites of each store, by store name. Includes the witness if it has an arbiter. */
   readonly sitesOfStore: ReadonlyMap<string, ReadonlySet<SiteName>>;
   readonly name: SiteName;
   readonly role: "site" | "witness";

@@ -60,7 +60,7 @@ export function renderController(context: SiteContext, view: ControllersView): r
       automountServiceAccountToken: false,
     },
     ...grant(metadata(CONTROLLER_NAME), [
-      // The status, which must survive restarts, and operators' requests.
+      // ConfigMaps hold the status, which must survive restarts, and operators' requests.
       { apiGroups: [""], resources: ["configmaps"], verbs: [...READ, "create", "update", "patch"] },
       ...namedRule(
         "secrets",
@@ -136,7 +136,7 @@ export function renderControllerAccess(context: SiteContext): readonly Manifest[
       stores.map((store) => secretNames(store.name).system),
       "get",
     ),
-    // The controller starts the runs of cron jobs that follow a primary. Their names contain a timestamp.
+    // The controller starts the Jobs of cron jobs that follow a primary. Their names contain a timestamp, so RBAC can't list them.
     ...(cronJobStores(context.fleet).some((store) => stores.some(({ name }) => name === store))
       ? [{ apiGroups: ["batch"], resources: ["jobs"], verbs: [...READ, "patch", "delete"] }]
       : []),
@@ -170,7 +170,7 @@ function renderDeployment(
     kind: "Deployment",
     metadata,
     spec: {
-      // One replica is active, the other takes over within the lease, so a restart, upgrade or drain doesn't move the primary.
+      // One replica is active. The other takes over before the lease expires, so a restart, upgrade or drain doesn't move the primary.
       replicas: CONTROLLER_REPLICAS,
       strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
       revisionHistoryLimit: 3,

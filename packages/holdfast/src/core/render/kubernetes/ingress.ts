@@ -59,7 +59,7 @@ export function renderHosts(context: SiteContext): readonly Manifest[] {
   }));
 }
 
-/** One Ingress per host of a component, because F5's controller merges only these. All share the site's address. */
+/** One Ingress per host of a component, because F5's controller can only merge Ingresses with a single host. All share the site's address. */
 export function exposeComponent(
   context: SiteContext,
   component: Component,
@@ -143,5 +143,5 @@ export function renderCertificate(context: SiteContext): readonly Manifest[] {
   ];
 }
 
-/** The certificate authority's check is also redirected to HTTPS, where a controller without a certificate would close the connection. */
+/** Requests a temporary certificate. The HTTP-01 challenge is redirected to HTTPS, which fails if the ingress has no certificate yet. */
 const UNTIL_ISSUED = { "cert-manager.io/issue-temporary-certificate": "true" };

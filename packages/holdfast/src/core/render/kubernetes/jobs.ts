@@ -39,7 +39,7 @@ function runsAt({ fleet, name }: SiteContext, component: Component, { sites }: C
 }
 
 /**
- * A run that follows the primary is created suspended at each site of the store. The controller at the primary's site starts it, and the others
+ * A Job that follows the primary is created suspended at each site of the store. The controller at the primary's site starts it, and the others
  * delete theirs. So nothing runs twice when a site returns after a failover, even if its controller starts last.
  */
 export function renderCronJob(
@@ -96,7 +96,7 @@ function renderMigration(
         ...(store === undefined ? {} : { annotations: { [STORE_ANNOTATION]: store.name } }),
       },
       spec: {
-        // A failed migration isn't repeated automatically: a person must decide whether that is safe.
+        // A failed migration isn't repeated automatically: an operator must decide whether that is safe.
         backoffLimit: 0,
         template: { ...template, spec },
       },
@@ -115,8 +115,9 @@ interface Container {
 }
 
 /**
- * The component's pod with another command. The configuration is part of the pod, because the component's ConfigMap changes with each release. The
- * labels are different, because the component's Service would otherwise send it requests. Sidecars become native ones, which end with the job:
+ * Returns the component's pod with another command. The configuration is inlined, because the component's ConfigMap changes with each release. The
+ * labels are different, because the component's Service would otherwise send it requests. Extra containers become native sidecars, which exit with
+ * the job:
  * https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
  */
 function jobPod(

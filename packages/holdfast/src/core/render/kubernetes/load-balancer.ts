@@ -15,7 +15,7 @@ export function loadBalancer(host: string | undefined) {
   } as const;
 }
 
-/** A Service at an address for users or their resolvers. If another Service has the same address, their settings must match. */
+/** Returns the settings for a Service that users or their resolvers connect to. Services that share an address must have matching settings. */
 export function publicService(context: SiteContext, host: string | undefined) {
   const shared = sharedAddress(context, context.fleet, host);
   return {
@@ -49,7 +49,7 @@ export function sharedAddress(
   } as const;
 }
 
-/** An address in the site's own network needs an internal load balancer. On a public one, the Service would never get it. */
+/** An address in the site's own network needs an internal load balancer. A public load balancer would never assign it. */
 function internalWhereOwn(context: SiteContext, host: string | undefined) {
   const { fleet, name } = context;
   const network = [...fleet.sites, ...(fleet.witness ? [fleet.witness] : [])].find(

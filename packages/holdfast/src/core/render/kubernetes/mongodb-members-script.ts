@@ -1,21 +1,21 @@
 /**
- * For the MongoDB shell: creates the replica set and its users. The script repeats until the set has the desired state. Each round reads the
+ * A mongosh script that creates the replica set and its users. The script repeats until the set has the desired state. Each round reads the
  * current state and makes one change, so it can be interrupted and started again at any time.
  *
- * - It authenticates with a member's certificate, which has all permissions. A set without users accepts others only from localhost,
- * which would need `kubectl exec`, and only until there is a user.
+ * - It authenticates with a member's certificate, which has all permissions. The alternative, the localhost exception, would need `kubectl exec` and
+ * ends with the first user.
  * https://www.mongodb.com/docs/manual/core/security-x.509/
  * - A set is created once: when all members respond and none belongs to a set. MongoDB checks the same, so two scripts at the same
  * time, or a first member that lost its disk, don't create a second set.
- * - A different set is changed only while all members are healthy: members that an operator removed after the loss of a site aren't
- * added before that site has returned. Only one vote changes at a time, because otherwise two majorities could exist. A new member
- * votes only when it has the data, because otherwise a majority could exist without the data.
+ * - An existing set is reconfigured only while all members are healthy, so members that an operator removed after a site failure aren't added back
+ * before that site has returned. Only one vote changes at a time, because otherwise two majorities could exist. A new member votes only when it has
+ * the data, because otherwise a majority could exist without the data.
  * https://www.mongodb.com/docs/manual/reference/method/rs.reconfig/
  * - A primary is never removed: an operator must step it down first.
  *
  * The script contains no backslashes and no template strings. Functions before "the shell" are pure.
  */
-export const MEMBERS_SCRIPT = `// Rendered by holdfast. For mongosh: creates the replica set in set.json and its users, or updates them if needed.
+export const MEMBERS_SCRIPT = `// Rendered by holdfast. This mongosh script creates the replica set in set.json and its users, or updates them if needed.
 // Exit code 3: manual action is required, and the last line explains it.
 
 const WELL = ["PRIMARY", "SECONDARY", "ARBITER"];
@@ -27,7 +27,7 @@ const names = (members) => members.map((member) => member.host).join(", ");
 const noAnswer = (answers) => "no response yet from " + answers.map(({ host, why }) => host + " (" + why + ")").join(", ");
 const among = (members, host) => members.find((member) => member.host === host);
 
-/** answers: for each desired member, { host, well, set, why }; set is undefined if it belongs to none, why is the reason if it isn't healthy. */
+/** answers has one { host, well, set, why } per desired member. set is undefined if the member isn't in a set; why says why it is unhealthy. */
 function begin(wanted, answers) {
   const strange = answers.find((answer) => answer.set !== undefined && answer.set !== wanted.set);
   if (strange !== undefined) return stop(strange.host + " belongs to the replica set " + strange.set + ", not to " + wanted.set);
@@ -51,13 +51,13 @@ function isSettled(wanted, config) {
   );
 }
 
-/** states: by host, as replSetGetStatus has them; answers as above. */
+/** states maps each host to its state from replSetGetStatus. answers is the same as for begin(). */
 function nextChange(wanted, config, states, answers) {
   if (isSettled(wanted, config)) return { kind: "done" };
   const known = wanted.members.filter((member) => among(config.members, member.host) !== undefined);
   const unwell = known.filter((member) => !WELL.includes(states[member.host]));
   if (unwell.length > 0)
-    return wait("the replica set must be changed, but waits until all members are healthy: " +
+    return wait("waiting for all members to be healthy before reconfiguring the replica set: " +
       unwell.map((member) => member.host + " is " + (states[member.host] || "unknown")).join(", "));
   const turned = known.find((member) => among(config.members, member.host).arbiterOnly !== member.arbiterOnly);
   if (turned !== undefined)
@@ -182,7 +182,7 @@ function round() {
     return wait("created the replica set " + wanted.set + " with " + names(wanted.members));
   }
   if (beginning.kind !== "begun") return beginning;
-  // The set may contain members that are no longer desired: any of its members knows the others.
+  // The set may contain members that are no longer desired: the driver discovers them from any member.
   const inSet = answers.filter((answer) => answer.set === wanted.set && !among(wanted.members, answer.host).arbiterOnly);
   if (inSet.length === 0) return wait("no member of " + wanted.set + " with data responds yet");
   const set = address(inSet.map((answer) => answer.host), "replicaSet=" + wanted.set);

@@ -138,7 +138,7 @@ describe("the Job that makes a replica set", () => {
       if (round <= 10) expect(set.configs).toEqual([]);
       if (round === 10) for (const host of lost) set.reachable.add(host);
     });
-    expect(printed[0]).toContain("waits until all members are healthy: 10.101.1.101:27017 is DOWN");
+    expect(printed[0]).toContain("to be healthy before reconfiguring the replica set: 10.101.1.101:27017 is DOWN");
     expect(code).toBe(0);
     expect(shapeOf(set.config)).toEqual(shapeOf(wantedByExample));
   });

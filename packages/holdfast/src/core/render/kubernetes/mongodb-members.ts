@@ -12,7 +12,7 @@ import { podSecurityContext, pullSecrets, sealedSecurityContext, temporaryMount,
 
 const MOUNT = "/etc/holdfast";
 const CONTAINER = "members";
-/** Exit code of the script if manual action is required, because repeating it wouldn't help. */
+/** The script's exit code when manual action is required. A retry wouldn't help. */
 const NEEDS_A_PERSON = 3;
 /** Other sites may be deployed days later. */
 const WAIT_DAYS_MAX = 7;
@@ -20,7 +20,7 @@ const WAIT_DAYS_MAX = 7;
 const KEPT_SECONDS = 60 * 60;
 
 /**
- * mongod creates neither replica sets nor users, so a Job does, at the site of the member with the highest priority. It isn't a permanent process,
+ * mongod creates neither replica sets nor users, so a Job does, at the site of the member with the highest priority. It isn't a long-running controller,
  * because the set must only change with a deployment: changes that an operator makes before maintenance must persist until then.
  */
 export function renderMembersJob(context: SiteContext, store: MongodbStore): readonly Manifest[] {

@@ -23,7 +23,7 @@ import { dataVolumeClaim } from "./postgresql.ts";
 
 const DATA_MOUNT = "/data/db";
 const TLS_MOUNT = "/etc/mongodb/tls";
-/** Storage of an arbiter: the set's configuration and its votes. If it lost them, it could vote twice. */
+/** An arbiter needs a volume for the set's configuration and its votes. Without them, it could vote twice after a restart. */
 const ARBITER_STORAGE = "1Gi";
 
 /** A group of identical members at this site: data members or arbiters. */
@@ -165,8 +165,8 @@ function renderStatefulSet(
 }
 
 /**
- * Members authenticate with certificates. A key file doesn't work: mongod rejects one that its group can read, and Kubernetes gives Secret files to
- * the pod's group. https://www.mongodb.com/docs/manual/core/security-internal-authentication/
+ * Members authenticate with certificates. A key file doesn't work: mongod rejects one that its group can read, and Kubernetes makes Secret files
+ * readable by the pod's group. https://www.mongodb.com/docs/manual/core/security-internal-authentication/
  */
 function mongodArguments(store: MongodbStore): readonly string[] {
   return [

@@ -82,7 +82,7 @@ export function componentPolicy(context: SiteContext, component: Component): Man
 }
 
 /**
- * For a component's migration and cron jobs, which need the component's connections. The other end has separate policies, because a migration runs
+ * Gives a component's migration and cron jobs the same connections as the component. Their targets get separate ingress policies, because a migration runs
  * before the policies of its release are applied.
  */
 export function jobPolicies(context: SiteContext, component: Component): readonly Manifest[] {
@@ -109,7 +109,7 @@ export function jobPolicies(context: SiteContext, component: Component): readonl
   }));
 }
 
-/** For the pods of a package: they can connect to each other, and accept the connections of the package's Services and Ingresses. */
+/** Lets a package's pods connect to each other, and accept traffic for the package's Services and Ingresses. */
 export function packagePolicy(context: SiteContext, source: Package): Manifest {
   const { fleet } = context;
   const own = podsOfPackage(source.name);
@@ -197,7 +197,7 @@ const reachOwnApi: Rule = { ports: [tcp(443), tcp(6443)] };
 export function controllerPolicy(context: SiteContext): Manifest {
   const { fleet, role } = context;
   const ingress: Rule[] = [
-    // Users' resolvers may have any address.
+    // DNS queries may come from any address.
     ...(fleet.traffic.provider === "holdfast-dns"
       ? [{ ports: [{ port: controllerPorts.dns, protocol: "UDP" }, tcp(controllerPorts.dns)] }]
       : []),

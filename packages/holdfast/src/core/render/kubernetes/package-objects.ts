@@ -12,7 +12,7 @@ import { isOfKind } from "../../spec/index.ts";
 import type { ObjectOfKind, Package, SiteName } from "../../spec/index.ts";
 import type { SiteContext } from "./context.ts";
 
-/** Returns the objects of a package, which must have been rendered: otherwise they would be deleted from the cluster. */
+/** Returns a package's objects. Asserts that they are loaded, because an empty list would make `apply` delete them from the cluster. */
 export function packageObjects({ name, objects }: Package, site: SiteName): readonly Manifest[] {
   const here = objects?.[site];
   assert(here !== undefined, `the objects of the package ${name} at ${site} are loaded`);

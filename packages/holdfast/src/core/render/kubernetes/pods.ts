@@ -27,7 +27,7 @@ export const containerSecurityContext = {
   capabilities: { drop: ["ALL"] },
 } as const;
 
-/** For our own images and MongoDB's, which write only to their volumes and /tmp. */
+/** Adds a read-only root file system. Used for our images and MongoDB's, which write only to their volumes and /tmp. */
 export const sealedSecurityContext = { ...containerSecurityContext, readOnlyRootFilesystem: true } as const;
 
 export const temporaryVolume = { name: "tmp", emptyDir: {} } as const;

@@ -46,7 +46,7 @@ function describeSource(source: SecretSource): string {
     case "template":
       return `\`${source.template}\``;
     case "given":
-      return "yours";
+      return "provided by you";
     case "certificate":
       return "PEM; created by `holdfast apply` or cert-manager";
     case "authority":
@@ -75,7 +75,7 @@ function describeLogins({ name: site, fleet }: SiteContext, logins: readonly Pee
     "## Logins to the other voters\n",
     `Type \`Opaque\`, different at each site. The controller uses them to store ${registers.join(", ")} with the other voters, and they have no other`,
     "permissions. Create them after the manifests were applied at the voter, and again after its token was replaced. The controller",
-    "reports missing logins, and reads them again if they are refused.\n",
+    "reports missing logins, and reloads a login if a voter rejects it.\n",
     "| Secret | key | voter | server |",
     "| --- | --- | --- | --- |",
     ...logins.map(
@@ -84,7 +84,7 @@ function describeLogins({ name: site, fleet }: SiteContext, logins: readonly Pee
     ),
     "",
     `The voter's API server writes its token and certificate authority to its Secret \`${namespace}/${VOTER_TOKEN}\`. With kubectl`,
-    "contexts named like the sites, this command creates one login without showing its values:\n",
+    "contexts named after the sites, this command creates one login without showing its values:\n",
     "```sh",
     `voter=${first.voter} server=${first.server}`,
     `kubectl --context $voter --namespace ${namespace} get secret ${VOTER_TOKEN} --output go-template='`,

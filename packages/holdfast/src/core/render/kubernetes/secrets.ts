@@ -128,7 +128,7 @@ function addPeerSecrets(context: SiteContext, add: Add): void {
     add({ namespace: SYSTEM_NAMESPACE, name: peerSecretName(name), type: "Opaque", sameAtEverySite: false }, [
       {
         key: PEER_KUBECONFIG,
-        purpose: `access to the vote of ${name}, for the controller`,
+        purpose: `the controller's login to the voter at ${name}`,
         source: { kind: "peer-kubeconfig", voter: name, server: `https://${api.host}:${api.port}` },
       },
     ]);
@@ -241,7 +241,7 @@ function addStoreSecrets(context: SiteContext, store: Store, add: Add): void {
         source: { kind: "template", template: mongodbUri(context, store) },
       },
     ]);
-    // Exists at each site with data, so that operators have it if another site is lost.
+    // Create it at every site with data, so that operators still have the login after a site is lost.
     add(at(system, true), [
       { key: "username", purpose: "the set's administrator", source: { kind: "fixed", value: MONGODB_ADMINISTRATOR } },
       { key: "password", purpose: "the administrator's password", source: { kind: "random" } },
@@ -258,7 +258,7 @@ function addStoreSecrets(context: SiteContext, store: Store, add: Add): void {
   ]);
 }
 
-/** Names for verification: those used by other sites and by the application here and elsewhere, and this site's address. */
+/** Returns the names for the server's certificate: those that other sites and the application connect to, and this site's address. */
 function serverNames({ fleet, name, addresses }: SiteContext, { name: store, mongodbGateway }: PostgresqlStore) {
   const { readWrite, readOnly } = serviceNames(store);
   const { dataHost } = addresses.peering;
@@ -274,7 +274,7 @@ function serverNames({ fleet, name, addresses }: SiteContext, { name: store, mon
   ];
 }
 
-/** Uses the names that all sites can reach, because clients replace their list by the members' own names. */
+/** Uses the names that all sites can reach, because drivers replace the seed list with the names that the members report. */
 function mongodbUri({ fleet }: SiteContext, store: MongodbStore): string {
   const hosts = placedMongodbMembers(fleet, store).flatMap(({ role, host }) => (role === "data" ? [host] : []));
   return `mongodb://{username}:{password}@${hosts.join(",")}/${store.database}?replicaSet=${store.replicaSet}&authSource=${store.database}&tls=true&tlsCAFile=${authorityFile(store.name)}`;

@@ -13,7 +13,7 @@ export function peersWith({ peers, sitesOfStore }: SiteContext, store: Store): r
   return peers.filter(({ name }) => sitesOfStore.get(store.name)?.has(name));
 }
 
-/** Ports of one site's servers of a store, for other sites. */
+/** Returns the ports on which other sites reach a store's servers at `site`. */
 export function peeringPorts(store: Store, site: SiteName): readonly number[] {
   const count = store.engine === "postgresql" ? 1 : store.members.filter((member) => member.site === site).length;
   return Array.from({ length: count }, (_, index) => store.peeringPort + index);

@@ -48,7 +48,7 @@ export function renderVoter(context: SiteContext): readonly Manifest[] {
 }
 
 /**
- * A token that is valid until this Secret is deleted, because clusters can't renew tokens of others. The API server adds the content.
+ * A token that is valid until this Secret is deleted, because one cluster can't renew another cluster's tokens. The API server adds the content.
  * https://kubernetes.io/docs/concepts/configuration/secret/#serviceaccount-token-secrets
  */
 export function renderVoterToken(context: SiteContext): readonly Manifest[] {

@@ -55,7 +55,7 @@ function joinedTo({ links }: Fleet, site: SiteName): readonly SiteName[] {
   return links.flatMap(({ between }) => (between.includes(site) ? between.filter((each) => each !== site) : []));
 }
 
-/** A single fixed pool would block other sites if its site is lost, so any site's pool can be used, in this order. */
+/** Allows any site's pool, with `preferred` first. With a single fixed pool, losing its site would block deployments to the others. */
 function anyPool({ delivery, name }: Fleet, preferred: readonly string[]): Agent {
   const pools: Readonly<Record<string, string>> = delivery.selfHostedPools;
   const order = [...new Set([...preferred, ...Object.keys(pools)])];

@@ -77,7 +77,7 @@ function stageOf(fleet: Fleet, stage: Stage): readonly unknown[] {
     displayName: stage.title,
     jobs: [
       {
-        // Environments show what is deployed where, and support your own checks: who may deploy, and when.
+        // Environments record what is deployed where, and let users add checks on who may deploy and when.
         deployment: stage.id,
         displayName: stage.title,
         pool: poolOf(stage.agent),
@@ -295,7 +295,7 @@ function fetchAndRun(fleet: Fleet, env: unknown): readonly unknown[] {
             RunAsPreJob: false,
           },
         },
-        // Signed in, so that the script can read the secrets of its cluster, and store those that it creates.
+        // Run signed in to Azure, so that the script can read its cluster's secrets, and store those that it creates.
         azureCli(fleet, env),
       ];
     case "hashicorp-vault":
@@ -344,7 +344,7 @@ function clusterSteps(fleet: Fleet): unknown {
           buildVersionToDownload: "latestFromBranch",
           branchName: "$(Build.SourceBranch)",
           allowPartiallySucceededBuilds: true,
-          // From the last run that stored this site's output. Runs for other sites have none.
+          // Download from the last run that stored this site's output. Runs for other sites don't have it.
           tags: artifact,
           downloadType: "single",
           artifactName: artifact,

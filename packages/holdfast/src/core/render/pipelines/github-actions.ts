@@ -79,7 +79,7 @@ function job(fleet: Fleet, stage: Stage, before: Stage | undefined): unknown {
     ...(before === undefined ? {} : { needs: [before.id] }),
     ...(isCheck ? {} : { if: conditionOf(stage) }),
     "timeout-minutes": stage.minutesMax,
-    // Approval is required in environments with reviewers. The first site has its own environment without any.
+    // Approval is required in environments with reviewers. The first site's environment has no reviewers.
     ...(isCheck ? {} : { environment: `${environmentName(fleet, stage)}${stage.approval ? "-approval" : ""}` }),
     permissions: {
       contents: "read",

@@ -15,7 +15,7 @@ export { OPERATED_STORES } from "./scripts/database-stages.ts";
 
 export const pipelinesFamily: RenderFamily = {
   id: "pipelines",
-  what: "Scripts for each stage of the delivery, and the pipeline that runs them for one site after the other.",
+  what: "Scripts for each stage of the delivery, and the pipeline that runs them one site at a time.",
   render: renderPipelines,
 };
 

@@ -84,7 +84,7 @@ bash -c "$COMMAND"
 }
 `;
   const vault = `
-// Provides the IDs of the role for run-with.sh, which logs in to the vault for one script.
+// Provides the AppRole credentials to run-with.sh, which logs in to the vault for one script.
 def inVault(String command) {
   withCredentials([${vaultLogin
     .map((name) => `string(credentialsId: ${quote(vaultCredential(fleet, name))}, variable: ${quote(name)})`)
@@ -113,7 +113,7 @@ function stageText(fleet: Fleet, stage: Stage): string {
   const { id, title, agent, minutesMax, variables, site } = stage;
   const condition = conditionOf(stage);
   const environment = [
-    // Set for the whole folder or server: IDs and locations, which aren't secret.
+    // These are non-secret IDs and locations, set on the Jenkins folder or server.
     ...variables.map((name) => `${name} = "\${env.${name} ?: ''}"`),
     ...(stage.keepsState ? [`${keptState.variable} = "\${env.WORKSPACE}/${stateFolder(site)}"`] : []),
   ];
@@ -196,7 +196,7 @@ function siteCondition({ site, inAll, rebuilt }: NonNullable<Choices["of"]>): st
   return more.length === 0 ? is("site", site) : `(${[is("site", site), ...more].join(" || ")})`;
 }
 
-/** Uses double quotes only for the mode, which is one of a list. The text contains no secrets. */
+/** Groovy interpolation is safe here: it only inserts the mode, which comes from a fixed list, and the command contains no secrets. */
 function runLines(fleet: Fleet, stage: Stage): readonly string[] {
   const command = `"${[...fetching(fleet, stage), commandOf(stage, "${params.mode}")].join(" ")}"`;
   const run = needsAzure(fleet, stage)
@@ -217,7 +217,7 @@ const CHECK_REPORTS = [
   "archiveArtifacts allowEmptyArchive: true, artifacts: 'results/*'",
 ];
 
-/** Only one site's files, because the archives of all sites are in the same place and would overwrite each other. */
+/** Each site has its own folder, because all sites' artifacts are archived in one place and would overwrite each other. */
 function stateFolder(site = ""): string {
   return keptState.artifact(site);
 }

@@ -52,7 +52,7 @@ export interface Stage {
   readonly site?: SiteName;
   readonly agent: Agent;
   readonly modes: readonly Mode[];
-  /** Also runs if the run rebuilds one of these sites, because its gateway has a new address and its cluster new logins. */
+  /** Also runs if the run rebuilds one of these sites, because a rebuilt site has a new gateway address and new logins. */
   readonly alsoFor: readonly SiteName[];
   /** Relative to the folder of the rendered files. */
   readonly script: string;
@@ -288,7 +288,7 @@ function restStages(fleet: Fleet, member: Member): readonly Stage[] {
   return [
     databasesStage(fleet, member, {
       id: id("databases_rest", member.name),
-      title: `${member.name}: databases that needed another site`,
+      title: `${member.name}: databases that depend on another site`,
       modes: ["first-deploy"],
       argument: "rest",
     }),

@@ -12,9 +12,9 @@ export function pipelinesPage(fleet: Fleet): string {
   return [
     `# Delivery of ${fleet.name}\n`,
     "The repository contains the fleet file as `holdfast.yaml`, and the output of `holdfast render holdfast.yaml --out rendered` in the folder",
-    "`rendered`. The first stage fails if they don't match. Each commit is deployed to one site after the other. When you start a run manually,",
+    "`rendered`. The first stage fails if they don't match. Each commit is deployed one site at a time. When you start a run manually,",
     "choose a mode and a site. Use **first-deploy** for the first run: it publishes each site's logins, and checks the sites at the end, because",
-    "stores need the votes of all sites. Use **redeploy** after the loss of a site, for the same Hub or another one in the fleet file: it runs",
+    "stores need the votes of all sites. Use **redeploy** to rebuild a lost site, on the same Hub or on another one that you set in the fleet file. It runs",
     "the same stages for that site, and updates the tunnels and logins of the others.\n",
     ...setUp(fleet),
     ...IMAGES,
@@ -31,7 +31,7 @@ export function pipelinesPage(fleet: Fleet): string {
         `| ${name} | ${platform.kind === "azure-stack-hub" ? yes(internet.management) : "no Hub"} | ${yes(internet.kubernetesApi)} |`,
     ),
     "",
-    "| stage | agent | modes | before it |",
+    "| stage | agent | modes | requires |",
     "| --- | --- | --- | --- |",
     ...stages.map(
       ({ title, agent, modes, approval }) =>
@@ -57,9 +57,9 @@ function describeAgent({ delivery }: Fleet, agent: Agent): string {
     case "self-hosted":
       return `self-hosted: \`${agent.pool}\``;
     case "self-hosted-anywhere":
-      return `self-hosted, of the run's site or the first available: ${agent.pools.map(({ pool }) => `\`${pool}\``).join(", ")}`;
+      return `self-hosted, the pool of the run's site or the first available: ${agent.pools.map(({ pool }) => `\`${pool}\``).join(", ")}`;
     case "hosted":
-      return delivery.kind === "github-actions" ? "GitHub's" : "Microsoft's";
+      return delivery.kind === "github-actions" ? "GitHub-hosted" : "Microsoft-hosted";
   }
 }
 
@@ -94,7 +94,7 @@ function setUp(fleet: Fleet): readonly string[] {
     case "github-actions":
       return [
         "## Setup\n",
-        "1. Run `cp rendered/pipelines/github-actions.yml .github/workflows/deliver.yml`, also after each change: the first job compares the files.",
+        "1. Run `cp rendered/pipelines/github-actions.yml .github/workflows/deliver.yml`. Repeat this after each change, because the first job compares the two files.",
         `2. Create repository variables: ${named}${vault}.`,
         ...(publicAzure
           ? [
@@ -102,7 +102,7 @@ function setUp(fleet: Fleet): readonly string[] {
             ]
           : []),
         `4. Create environments \`${name}-SITE\`, and \`${name}-SITE-approval\` with required reviewers for each site that needs approval.`,
-        "5. Add self-hosted runners with the labels below, but never to a public repository. Allow only the actions that the workflow pins.\n",
+        "5. Add self-hosted runners with the labels below, but never add them to a public repository. Allow only the actions that the workflow pins.\n",
       ];
     case "jenkins":
       return [
@@ -131,10 +131,10 @@ function databases(fleet: Fleet): readonly string[] {
   const names = fleet.stores.map(({ name }) => `\`${name}\``).join(", ");
   return [
     "## Stores with an operator\n",
-    `\`${OPERATED_STORES}\` lists the stores (of ${names}; separated by spaces) that are deployed from the folder \`databases\`. By default, holdfast's own`,
+    `\`${OPERATED_STORES}\` lists the stores that are deployed from the folder \`databases\`, separated by spaces (available: ${names}). By default, holdfast's own`,
     "servers run all stores, and the stages *databases* do nothing. To install the operators, add `database-operators` to the fleet file's add-ons. The",
     `stage *databases* deploys the listed stores, and the application's stage skips holdfast's own servers for them (\`kubernetes/SITE/${fleet.application.namespace}/STORE\`).`,
-    "A single arbiter is always run by holdfast. A stage stops in these cases:\n",
+    "holdfast always runs an arbiter that is alone at its site. A stage stops in these cases:\n",
     "- a Secret in `databases/README.md` is missing: create it;",
     "- holdfast's servers and an operator would run the same store: move its data first;",
     "- the store doesn't exist at its first site, and the run isn't a **first-deploy**: after a loss, change the fleet file to start at a remaining site;",
@@ -149,8 +149,8 @@ function whenASiteIsDead({ sites, delivery: { kind } }: Fleet): readonly string[
   const push = kind === "github-actions" ? "a push" : "a commit";
   return [
     "## If a site is down\n",
-    "A run for one site needs no other site: no agents, stages or checks. If others don't respond, its last stage prints a warning.",
-    "Stages that don't need a certain site's agents, and those for the witness, use the agents of the run's site. Two kinds of runs need other",
+    "A run for one site doesn't depend on the agents, stages or checks of any other site. If other sites don't respond, its last stage prints a warning.",
+    "Stages that aren't tied to a site's agents, and the witness's stages, use the agents of the run's site. Two kinds of runs need other",
     "sites. For these, select the site that is down under **without**, to skip its agents and cluster:\n",
     "- **redeploy** of a site also updates the tunnels and logins of others. A site that is down is updated later, by its own **redeploy**;",
     `- a run for **all**, including ${push}, has stages at each site, and waits for missing agents: cancel it, and run **deploy** for all`,

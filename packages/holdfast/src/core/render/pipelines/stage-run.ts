@@ -8,7 +8,7 @@ import type { Mode, Stage } from "./plan.ts";
 
 /** Parameters of a manual run. */
 export const modeChoice = {
-  description: "Purpose of the run. redeploy rebuilds a lost site; the others change one cluster",
+  description: "What the run does. redeploy rebuilds a lost site; scale, upgrade and rotate modes change one cluster",
   default: "deploy" satisfies Mode,
   options: modes,
 } as const;
@@ -20,7 +20,7 @@ export function withoutChoice(stages: readonly Stage[]) {
 }
 
 export function siteChoice(stages: readonly Stage[]) {
-  return { description: "A site, or all", default: "all", options: ["all", ...sitesOf(stages)] } as const;
+  return { description: "The site to run for, or all", default: "all", options: ["all", ...sitesOf(stages)] } as const;
 }
 
 function sitesOf(stages: readonly Stage[]): readonly string[] {
@@ -56,8 +56,8 @@ export function choicesOf({ modes: forModes, site, alsoFor }: Stage): Choices {
 export const rebuilding = "redeploy" satisfies Mode;
 
 /**
- * A pool is used in runs for `site`. If `lost` is set, it is also used in runs for none of `others`, provided that `lost.leftOut`
- * matches whether `lost.site` is excluded.
+ * Says when a pool is used: always in runs for `site`. With `lost`, it is also the fallback for runs that select none of `others`. The fallback
+ * applies when `lost.site` is excluded if `lost.leftOut` is true, and when it isn't excluded otherwise.
  */
 export interface PoolUse extends SitePool {
   readonly others: readonly string[];
@@ -127,7 +127,7 @@ export function scriptOf({ script }: Stage): string {
   return `rendered/${script}`;
 }
 
-/** The script with its argument. The mode is one of a list, in the syntax of the pipeline system. */
+/** Returns the script with its argument. `mode` is the pipeline system's expression for the run's mode. */
 export function commandOf(stage: Stage, mode: string): string {
   const { argument } = stage;
   return [scriptOf(stage), ...(argument === undefined ? [] : [argument === "mode" ? mode : argument])].join(" ");

@@ -155,11 +155,11 @@ describe("what the runbook's commands do to a set", () => {
     expect(page).toContain("### ratings-mongodb: allow writes after the loss of orlando");
     expect(page).not.toContain("after the loss of azure-central");
     expect(page).not.toContain("rs.stepDown");
-    expect(page).not.toMatch(/stays fenced|has lost its state/);
+    expect(page).not.toMatch(/stays fenced|starts with no state/);
     const headless = fileOf(runbookFamily, threeData, "RUNBOOK.md");
     expect(headless).not.toContain("allow writes after the loss of seattle");
     expect(headless).toMatch(
-      /allow writes after the loss of orlando[^]*?must force[^]*?\*\*A forced change needs no majority\.\*\*[^]*?force: true/,
+      /allow writes after the loss of orlando[^]*?by force[^]*?\*\*A forced change needs no majority\.\*\*[^]*?force: true/,
     );
   });
 });

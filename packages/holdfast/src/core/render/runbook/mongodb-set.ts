@@ -53,7 +53,7 @@ interface Shell {
 
 /**
  * Runs a script with MongoDB's shell in a member's pod. Authenticates with the member's certificate, which has all permissions, so no password is
- * needed as an argument. Uses the same address as the Job that creates the set. Lines may contain double quotes only.
+ * needed as an argument. Uses the same address as the Job that creates the set. The lines must not contain single quotes.
  */
 export function mongoshCommand(fleet: Fleet, store: MongodbStore, shell: Shell, ...lines: readonly string[]): string {
   const { members, direct = false } = shell;
@@ -76,7 +76,7 @@ export const STATES =
   'rs.status().members.forEach(({ name, stateStr, optimeDate }) => print(name, stateStr, optimeDate ?? ""))';
 
 /**
- * Sets a priority below all others, but not 0, because a primary rejects a configuration in which it can't be primary. Undefined if no other site
+ * Returns a priority below all others, but not 0, because a primary rejects a configuration in which it can't be primary. Undefined if no other site
  * has a member that can become primary. https://www.mongodb.com/docs/manual/reference/replica-configuration/
  */
 export function drainedPriority(fleet: Fleet, store: MongodbStore, site: SiteName): number | undefined {

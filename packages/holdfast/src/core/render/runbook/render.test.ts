@@ -155,7 +155,7 @@ describe("numbers", () => {
 describe("a backup that is kept where the data is", () => {
   it("is said to be lost with it, unless there is a copy at a place without the data (R99)", () => {
     expect(markdown("ratings-azure-stack-hub")).toContain(
-      "But orlando and seattle have the data, too, and would lose it together with the backups there. To store backups separately from the data, add a target under `backups[].external`.",
+      "But orlando and seattle also hold a copy of the data, so a failure there loses both that copy and the backups. To store backups separately from the data, add a target under `backups[].external`.",
     );
     const outside = changed("ratings-azure-stack-hub", [
       "    targets: [orlando, seattle]",

@@ -16,8 +16,8 @@ export interface Provider {
   /** Argument of `fetch` and `put` in `shell`: a single shell word. */
   reference(value: StoredValue): string;
   /**
-   * Shell functions: `fetch REFERENCE FILE` fails if there is no value. If writable, also `put REFERENCE FILE` and `present REFERENCE`, which ends
-   * the script if it can't tell, because a network failure must not replace a password.
+   * Shell functions: `fetch REFERENCE FILE` fails if there is no value. If writable, also `put REFERENCE FILE` and `present REFERENCE`, which exits
+   * the script if the vault can't be read. Otherwise a network failure could cause a password to be overwritten.
    */
   readonly shell: string;
 }

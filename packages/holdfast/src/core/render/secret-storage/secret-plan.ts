@@ -119,7 +119,7 @@ export function deliverySecrets(fleet: Fleet, site: SiteName, votes: boolean): r
     { ...adminKubeconfig(site), ...cluster, filledBy: hub === undefined ? "you" : "the pipeline" },
     {
       ...deployerKubeconfig(site),
-      purpose: "deploys rendered objects, without other permissions",
+      purpose: "the deployer's login, which can only deploy rendered objects",
       filledBy: "the pipeline",
       readBy: "the pipeline, to deploy the application",
     },
@@ -140,7 +140,7 @@ function hubSecrets(fleet: Fleet, hub: HubSite): readonly PlannedValue[] {
   const pipeline = { filledBy: "you" as const, readBy: "the pipeline, to build the cluster" };
   const purposes: Readonly<Record<string, string>> = {
     "client-id": "application ID of the service principal",
-    "tenant-id": "directory of the service principal; adfs with AD FS",
+    "tenant-id": "tenant ID of the service principal, or adfs if you use AD FS",
     "subscription-id": `ID of the subscription ${hub.platform.subscription}`,
     "client-secret": "the service principal's secret",
     "client-certificate": "the service principal's certificate, PEM",

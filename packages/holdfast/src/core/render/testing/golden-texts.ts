@@ -83,7 +83,10 @@ function mostSimilar(file: GoldenFile, others: readonly GoldenFile[]): GoldenFil
   return similar;
 }
 
-/** The other file's lines, with this file's names. The names come from the fleet file, so a wrong one in the output is a difference. */
+/**
+ * Returns the other file's lines with this file's names substituted. The names come from the fleet file, so a wrong name in the output shows up in
+ * the diff.
+ */
 function linesFor(file: GoldenFile, other: GoldenFile): readonly string[] {
   const names = new Map(
     [

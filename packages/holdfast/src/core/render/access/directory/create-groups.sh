@@ -25,7 +25,7 @@ group() { # group NAME FILTER BODY
       say "created $1"
       ;;
     1) say "exists: $1" ;;
-    *) refuse "the directory has more than one group $1: rename the others" ;;
+    *) refuse "the directory has more than one group named $1: rename the others" ;;
   esac
   ids["$1"]="$found"
 }

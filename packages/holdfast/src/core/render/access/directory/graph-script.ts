@@ -2,7 +2,7 @@ import type { Group } from "../../../spec/index.ts";
 import { shellScript } from "../../formats/index.ts";
 import createGroups from "./create-groups.sh" with { type: "text" };
 
-/** Groups in Azure AD, created through Microsoft Graph, because Resource Manager creates role assignments but not groups. */
+/** Renders the script that creates the groups in Azure AD. It uses Microsoft Graph, because Resource Manager can't create groups. */
 export function graphScript(groups: readonly Group[]): string {
   return shellScript(createGroups, {
     NAMES: groups.map(({ name }) => name),

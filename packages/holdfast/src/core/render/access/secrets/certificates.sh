@@ -3,7 +3,7 @@ wanted=()
 certificate() { present "$1" || wanted+=("$@"); } # certificate CERTIFICATE KEY NAMES
 
 # Signs missing certificates. The authority's key exists only in memory while this script runs, so it can't sign others later.
-sign() { # sign AUTHORITY...: locations of its certificate
+sign() { # sign AUTHORITY...: each argument is a location for the CA certificate
   local reference index
   [ "${#wanted[@]}" -gt 0 ] || return 0
   local key=(-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes)
@@ -21,7 +21,7 @@ sign() { # sign AUTHORITY...: locations of its certificate
     openssl req "${key[@]}" -subj "/CN=database" -keyout "$work/tls.key" -out "$work/request" 2> "$work/stderr"
     openssl x509 -req -in "$work/request" -CA "$work/ca.crt" -CAkey "$work/ca.key" -days 1825 \
       -set_serial "0x$(openssl rand -hex 16)" -extfile "$work/extensions" -out "$work/tls.crt" 2> "$work/stderr"
-    # Store the certificate last, because its existence means that everything is stored.
+    # Store the certificate last: if it exists, later runs assume that the key does too.
     put "${wanted[index + 1]}" "$work/tls.key"
     put "${wanted[index]}" "$work/tls.crt"
     say "created ${wanted[index]}"

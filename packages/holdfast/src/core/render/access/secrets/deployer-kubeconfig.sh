@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Creates a kubeconfig for the pipeline's deployer, with a token that expires. Stores it in the vault as REFERENCE, or without a vault in the given file.
+# Creates a kubeconfig for the pipeline's deployer, with a token that expires. Stores it in the vault as REFERENCE. Without a vault, writes it to the
+# given file.
 # Run it with the administrator's kubectl context for that cluster, and again before the token expires. The pipeline does this in each run of the cluster's stage.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail

@@ -20,7 +20,7 @@ export function runWithScript(provider: Provider): string {
   return shellScript(runWith, {}, { provider: provider.shell });
 }
 
-/** Stores values that the pipeline creates and others need: kubeconfigs, a gateway's address. */
+/** Stores values that the pipeline creates for later use, such as kubeconfigs and gateway addresses. */
 export function putScript(provider: Provider): string {
   return shellScript(put, {}, { provider: provider.shell });
 }

@@ -32,7 +32,7 @@ export function platformSecrets(fleet: Fleet, member: Member): readonly Required
             given("alertmanager.yaml", "Alertmanager's configuration, with the mail server's password"),
           ]),
           secret("monitoring", "holdfast-grafana", "Opaque", [
-            given("admin-user", "user who can change dashboards"),
+            given("admin-user", "name of the Grafana administrator"),
             { key: "admin-password", purpose: "that user's password", source: { kind: "random" } },
           ]),
         ]

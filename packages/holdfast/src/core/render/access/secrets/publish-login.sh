@@ -23,5 +23,5 @@ users: [{ name: voter, user: { token: "{{ base64decode .data.token }}" } }]
 contexts: [{ name: voter, context: { cluster: voter, user: voter } }]
 current-context: voter
 ' > "$work/kubeconfig"
-! grep -q '{ token. "" }' "$work/kubeconfig" || refuse "the API server has not filled $TOKEN_NAME yet: try again in a moment"
+! grep -q '{ token. "" }' "$work/kubeconfig" || refuse "the API server hasn't populated $TOKEN_NAME yet: try again in a moment"
 put "$REFERENCE" "$work/kubeconfig"

@@ -16,7 +16,7 @@ export function vaultFiles(fleet: Fleet, sites: readonly SiteName[]): readonly R
     {
       path: "policies/pipeline.hcl",
       content: [
-        "# The pipeline: reads what it deploys, and stores the logins that it creates.",
+        "# Lets the pipeline read the fleet's secrets, and store the logins that it creates.",
         rule(`secret/data/${root}/*`, ["read"]),
         ...sites.flatMap((site) =>
           ["admin", "deployer", "gateway", "voter-login"].map((name) =>
@@ -28,7 +28,7 @@ export function vaultFiles(fleet: Fleet, sites: readonly SiteName[]): readonly R
     {
       path: "policies/administrator.hcl",
       content: [
-        "# Administrators, who store values. The pipeline can't change passwords.",
+        "# Lets administrators manage all values, including passwords, which the pipeline can't change.",
         rule(`secret/data/${root}/*`, ["create", "read", "update", "patch", "delete"]),
         rule(`secret/metadata/${root}/*`, ["read", "list", "delete"]),
       ].join("\n"),
@@ -51,7 +51,7 @@ interface VaultSite {
   readonly secrets: readonly RequiredSecret[];
 }
 
-/** For clusters with the External Secrets Operator, instead of fill-secrets.sh. */
+/** Renders the files for clusters that use the External Secrets Operator instead of fill-secrets.sh. */
 export function vaultSiteFiles({ fleet, site, secrets }: VaultSite): readonly RenderedFile[] {
   const namespaces = [...new Set(secrets.map(({ namespace }) => namespace))];
   const paths = new Set(
@@ -63,7 +63,7 @@ export function vaultSiteFiles({ fleet, site, secrets }: VaultSite): readonly Re
     {
       path: "vault/policy.hcl",
       content: [
-        `# The cluster of ${site}: only the values of its own Secrets.`,
+        `# Lets the cluster at ${site} read only the values of its own Secrets.`,
         ...[...paths].map((path) => rule(`secret/data/${path}`, ["read"])),
       ].join("\n"),
     },
@@ -79,7 +79,7 @@ export function vaultSiteFiles({ fleet, site, secrets }: VaultSite): readonly Re
     },
     {
       path: "vault/external-secrets.yaml",
-      content: `# For the External Secrets Operator, instead of fill-secrets.sh: the cluster then applies changes in the vault automatically.\n${[
+      content: `# Apply this instead of running fill-secrets.sh if you use the External Secrets Operator. The cluster then syncs changes from the vault.\n${[
         ...namespaces.flatMap((namespace) => storeOf(fleet, site, namespace)),
         ...secrets.map((secret) => externalSecret({ fleet, site, secrets }, secret)),
       ]

@@ -51,7 +51,7 @@ export function buildApiModel(fleet: Fleet, site: HubSite): ApiModel {
   };
 }
 
-/** Any JSON. `checkApiModel` checks the keys, because it also reads existing text. */
+/** An API model as untyped JSON. `checkApiModel` validates the keys at run time, because it also accepts models that we didn't build. */
 export type ApiModel = Readonly<Record<string, unknown>>;
 
 function kubernetesConfig(fleet: Fleet, site: HubSite): ApiModel {
@@ -81,14 +81,14 @@ function kubernetesConfig(fleet: Fleet, site: HubSite): ApiModel {
       ...evictionTimeout(cluster),
       "--route-reconciliation-period": "1m",
     },
-    // A cluster on a Hub has a volume driver only if requested.
+    // On a Hub, the volume driver isn't installed by default.
     ...(needsVolumes(fleet, site) ? { addons: [{ name: "azuredisk-csi-driver", enabled: true }] } : {}),
   };
 }
 
 /**
- * The Azure plugin assigns pods addresses of the nodes' network. kube-proxy needs that range, because it hides the source address of other
- * connections, which network policies need.
+ * With the Azure plugin, pods get addresses from the nodes' network. kube-proxy must know that range: it masquerades traffic from outside it, and
+ * network policies need the source address.
  */
 function clusterSubnet(site: HubSite): ApiModel {
   const { cluster, network } = site;

@@ -4,7 +4,7 @@ import { checkNodes } from "./check-nodes.ts";
 import { ModelReader, unknownKeys } from "./model-reader.ts";
 
 /**
- * Returns the reasons why `aks-engine-azurestack deploy` would reject this model; empty if it accepts it. Implements the program's checks at commit
+ * Returns the reasons why `aks-engine-azurestack deploy` would reject this model; empty if it accepts it. Mirrors AKS Engine's checks at commit
  * ff9dfe9 (pkg/api/vlabs/validate.go); check-api-model.test.ts compares them with its recorded results. Models that it accepts but that don't work,
  * such as a hundred nodes or two pools, are reported by design rules.
  */
@@ -60,7 +60,7 @@ function* checkLinux(profile: ModelReader): Iterable<string> {
 
 const VAULT_ID = /^\/subscriptions\/\S+\/resourceGroups\/\S+\/providers\/Microsoft.KeyVault\/vaults\/[^/\s]+$/;
 
-/** The program checks this only if managed identity is explicitly disabled. */
+/** AKS Engine checks this only if managed identity is explicitly disabled. */
 function* checkServicePrincipal(properties: ModelReader): Iterable<string> {
   const managed = properties.at("orchestratorProfile", "kubernetesConfig", "useManagedIdentity");
   if (!managed.present || managed.isTrue) return;

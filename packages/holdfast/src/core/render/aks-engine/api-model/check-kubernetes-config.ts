@@ -34,7 +34,7 @@ export function* checkKubernetesConfig(config: ModelReader): Iterable<string> {
 function* checkHub(config: ModelReader): Iterable<string> {
   if (!config.at("useCloudControllerManager").isTrue) yield "useCloudControllerManager must be true on the Hub";
   if (config.at("useInstanceMetadata").isTrue) yield "the Hub has no instance metadata";
-  if (config.at("containerRuntime").text === "docker") yield "Kubernetes has not run on Docker since 1.24";
+  if (config.at("containerRuntime").text === "docker") yield "Kubernetes doesn't support the Docker runtime since 1.24";
   if (config.at("loadBalancerSku").text.toLowerCase() === "standard")
     yield "clusters on the Hub must use the Basic load balancer";
   const etcd = config.at("etcdDiskSizeGB").text;

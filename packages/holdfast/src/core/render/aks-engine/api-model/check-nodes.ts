@@ -12,7 +12,7 @@ const LABEL_PREFIX = /^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?(?:\.[a-z0-9](?:[a-z0-9-]*
 const CONTROL_PLANE_COUNTS: readonly number[] = [1, 3, 5];
 const POOL_COUNT_MAX = 1_000;
 
-/** Checks the control plane and the pools: common settings, individual ones, and their combination. */
+/** Checks the control plane and each pool, and that they are consistent with each other. */
 export function* checkNodes(properties: ModelReader): Iterable<string> {
   const controlPlane = properties.at("masterProfile");
   const pools = properties.at("agentPoolProfiles").items();

@@ -1,5 +1,5 @@
 /**
- * Keys of an API model that we write or read, from aks-engine-azurestack@ff9dfe9 pkg/api/vlabs/types.go. AKS Engine rejects others ("Unknown JSON
+ * The API model keys that we write or read, from aks-engine-azurestack@ff9dfe9 pkg/api/vlabs/types.go. AKS Engine rejects others ("Unknown JSON
  * tag") and ignores the case of keys. `MAP` contains keys chosen by the user, `LEAF` is a value.
  */
 const LEAF = { kind: "leaf" } as const;

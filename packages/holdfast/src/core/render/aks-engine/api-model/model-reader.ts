@@ -1,7 +1,7 @@
 import { apiModelKeys } from "./known-keys.ts";
 import type { KnownKeys } from "./known-keys.ts";
 
-/** A location in an API model, read like AKS Engine does: ignores the case of keys, and treats null as missing. */
+/** Reads an API model as AKS Engine does: keys are case-insensitive, and null counts as missing. */
 export class ModelReader {
   readonly #value: unknown;
 

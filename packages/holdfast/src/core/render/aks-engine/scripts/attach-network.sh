@@ -51,7 +51,7 @@ attach() { # attach KEY FLAG ID
   [ -z "$now" ] || refuse "subnet $SUBNET already has $now. Copy its routes to $3, and detach it"
   az network vnet subnet update --resource-group "$VNET_RESOURCE_GROUP" --vnet-name "$VNET" --name "$SUBNET" \
     "$2" "$3" --output none
-  say "subnet $SUBNET has $3"
+  say "attached $3 to subnet $SUBNET"
 }
 
 open_cluster

@@ -76,7 +76,7 @@ seal() {
   digest="$(output_digest)" || return 1
   [ "$digest" != "$sealed_digest" ] || return 0
   if ! jq -e . "$MODEL" > /dev/null 2>&1; then
-    say "warning: apimodel.json was cut off while $ENGINE was writing it: keeping the previously stored output"
+    say "warning: apimodel.json was truncated while $ENGINE was writing it: keeping the previously stored output"
     return 0
   fi
   next=$(($(newest_generation) + 1))

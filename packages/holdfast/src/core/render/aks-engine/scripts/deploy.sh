@@ -49,7 +49,7 @@ elif [ -z "$built" ]; then
   rm -f "$STATE/progress"
   model="$(filled_model)"
 elif [ -e "$MODEL" ]; then
-  refuse "resource group $RESOURCE_GROUP has machines of an incomplete deployment from another model: $built
+  refuse "resource group $RESOURCE_GROUP has machines from an incomplete deployment from another model: $built
   To continue it, render the previous fleet file. To start again, delete these machines, and run this again."
 else
   # The keys for these VMs are only in the stored output. New keys wouldn't work with them.

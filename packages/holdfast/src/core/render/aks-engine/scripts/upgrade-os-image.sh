@@ -31,4 +31,4 @@ remind_of_quotas
 operate upgrade-os-image "$image" upgrade --api-model "$MODEL" --location "$LOCATION" --resource-group "$RESOURCE_GROUP" \
   --upgrade-version "$KUBERNETES_VERSION" --force "${only[@]}" "${AUTH[@]}"
 finish upgrade-os-image "$image"
-say "the nodes of $SITE have the base image $image"
+say "the nodes of $SITE now run the base image $image"

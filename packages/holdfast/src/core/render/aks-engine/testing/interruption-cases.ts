@@ -43,7 +43,7 @@ export const interruptionCases: readonly Case[] = [
     script: "deploy.sh",
     isBuilt: false,
     happens: {
-      what: "AKS Engine refuses the model",
+      what: "AKS Engine rejects the model",
       environment: { ENGINE_VALIDATES: "no" },
       code: 1,
       says: "validating API model: no such thing\n  Fix the cause, then run deploy.sh again",
@@ -54,7 +54,7 @@ export const interruptionCases: readonly Case[] = [
     script: "deploy.sh",
     isBuilt: false,
     happens: {
-      what: "The Hub refuses before it makes a machine (quota, VM size)",
+      what: "The Hub rejects the request before creating a machine (quota, VM size)",
       environment: failed("prepared", "QuotaExceeded"),
       code: 1,
       says: "run deploy.sh again",
@@ -74,7 +74,7 @@ export const interruptionCases: readonly Case[] = [
     script: "deploy.sh",
     isBuilt: false,
     happens: {
-      what: "Ctrl-C while the Hub makes machines",
+      what: "Ctrl-C while the Hub is creating machines",
       environment: stopped("changing"),
       code: 130,
       says: "interrupted",
@@ -107,7 +107,7 @@ export const interruptionCases: readonly Case[] = [
     script: "attach-network.sh",
     isBuilt: true,
     happens: {
-      what: "Ctrl-C before it is attached",
+      what: "Ctrl-C before anything is attached",
       environment: { AZ_STOPS_AT: "network nsg list" },
       code: 130,
       says: "interrupted",
@@ -118,7 +118,7 @@ export const interruptionCases: readonly Case[] = [
     script: "scale.sh",
     isBuilt: true,
     happens: {
-      what: "The Hub refuses before it makes a machine",
+      what: "The Hub rejects the request before creating a machine",
       edit: resized(5),
       environment: failed("prepared", "QuotaExceeded"),
       code: 1,
@@ -130,7 +130,7 @@ export const interruptionCases: readonly Case[] = [
     script: "scale.sh",
     isBuilt: true,
     happens: {
-      what: "The Hub refuses after it made some of the machines",
+      what: "The Hub fails after creating some of the machines",
       edit: resized(5),
       environment: failed("changing", "QuotaExceeded"),
       code: 1,
@@ -139,7 +139,7 @@ export const interruptionCases: readonly Case[] = [
     then: [
       { what: "`upgrade.sh` refuses", script: "upgrade.sh", code: 2, says: "isn't complete" },
       {
-        what: "`scale.sh` continues, even with the old number",
+        what: "`scale.sh` continues, even with the old count",
         script: "scale.sh",
         edit: ["count: 5", "count: 3"],
         code: 0,
@@ -150,14 +150,14 @@ export const interruptionCases: readonly Case[] = [
     script: "scale.sh",
     isBuilt: true,
     happens: {
-      what: "Ctrl-C when the Hub is done and the number isn't saved",
+      what: "Ctrl-C after the Hub has finished, before the worker count is saved",
       edit: resized(5),
       environment: stopped("changed"),
       code: 130,
       says: "interrupted",
     },
     then: [
-      { what: "`scale.sh` saves the number", script: "scale.sh", code: 0 },
+      { what: "`scale.sh` saves the count", script: "scale.sh", code: 0 },
       { what: "any script can run, for example `upgrade.sh`", script: "upgrade.sh", edit: upgraded, code: 0 },
     ],
   },
@@ -165,7 +165,7 @@ export const interruptionCases: readonly Case[] = [
     script: "upgrade.sh",
     isBuilt: true,
     happens: {
-      what: "AKS Engine refuses the version",
+      what: "AKS Engine rejects the version",
       edit: ["1.34.4", "1.33.10"],
       code: 1,
       says: "You can run any script",
@@ -206,7 +206,7 @@ export const interruptionCases: readonly Case[] = [
     script: "upgrade.sh",
     isBuilt: true,
     happens: {
-      what: "A machine can't be replaced, however often it runs",
+      what: "Replacing a machine fails on every retry",
       edit: upgraded,
       environment: failed("changing", "the node does not become ready"),
       code: 1,
@@ -235,7 +235,7 @@ export const interruptionCases: readonly Case[] = [
     script: "rotate-certs.sh",
     isBuilt: true,
     happens: {
-      what: "AKS Engine doesn't reach the nodes by SSH",
+      what: "AKS Engine can't reach the nodes over SSH",
       environment: { SSH_ANSWERS: "no" },
       code: 1,
       says: "You can run any script",

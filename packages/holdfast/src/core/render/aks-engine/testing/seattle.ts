@@ -35,10 +35,10 @@ export async function deployed(sandbox: Sandbox): Promise<void> {
   sandbox.machines = first.machines;
 }
 
-/** For `afterAll`. */
+/** Removes the shared setup. Call it in `afterAll`. */
 export async function forgetDeployed(): Promise<void> {
   const first = stored;
-  // Files of one worker share this module.
+  // Test files in the same worker share this module.
   stored = undefined;
   (await first)?.close();
 }

@@ -5,7 +5,7 @@ set -eu
 ENGINE_VERSION=''
 . install-tools.sh
 for tool in aks-engine-azurestack az kubectl jq age; do
-  command -v "$tool" > /dev/null || { echo "$tool is missing in the folder" >&2; exit 1; }
+  command -v "$tool" > /dev/null || { echo "$tool is missing from the tools folder" >&2; exit 1; }
 done
 # Each release requires its own base image, which must match the one on the Hub.
-aks-engine-azurestack version | grep -qF "v$ENGINE_VERSION" || { echo "aks-engine-azurestack is not $ENGINE_VERSION" >&2; exit 1; }
+aks-engine-azurestack version | grep -qF "v$ENGINE_VERSION" || { echo "aks-engine-azurestack is not version $ENGINE_VERSION" >&2; exit 1; }

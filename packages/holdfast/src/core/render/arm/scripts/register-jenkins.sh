@@ -6,7 +6,7 @@ chown agent:agent /opt/agent/secret
 unset AGENT_TOKEN
 cat > /etc/systemd/system/jenkins-agent.service << UNIT
 [Unit]
-Description=Agent of the pipelines, label $POOL
+Description=Jenkins agent with label $POOL
 Wants=network-online.target
 After=network-online.target
 

@@ -30,7 +30,7 @@ export function applicationChart(fleet: Fleet): readonly RenderedFile[] {
     },
     {
       path: "values.yaml",
-      content: `# Same at every site. Differences are in <site>/values.yaml: helm upgrade --values <site>/values.yaml\n${toYaml(fleetValues(context))}`,
+      content: `# These values apply at every site. Per-site overrides are in <site>/values.yaml: helm upgrade --values <site>/values.yaml\n${toYaml(fleetValues(context))}`,
     },
     { path: "values.schema.json", content: prettyJson(valuesSchema(fleet)) },
     ...applicationTemplates(context),
@@ -49,7 +49,7 @@ function notes({ application, traffic }: Fleet): string {
       ({ name }) => `  kubectl --namespace {{ .Release.Namespace }} rollout status deployment/${name}`,
     ),
     "",
-    `Users open ${scheme}://{{ .Values.host }}/, which always leads to a healthy site.`,
+    `Users open ${scheme}://{{ .Values.host }}/, which always resolves to a healthy site.`,
     "",
   ].join("\n");
 }

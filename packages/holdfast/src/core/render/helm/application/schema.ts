@@ -29,8 +29,8 @@ export function valuesSchema({ application, traffic, ...fleet }: Fleet): unknown
             }),
         resources: {
           ...closed({
-            requests: closed({ cpu: text("Reserved."), memory: text("Reserved.") }),
-            limits: { ...closed({ cpu: text("Maximum."), memory: text("Maximum.") }), required: ["memory"] },
+            requests: closed({ cpu: text("CPU request."), memory: text("Memory request.") }),
+            limits: { ...closed({ cpu: text("CPU limit."), memory: text("Memory limit.") }), required: ["memory"] },
           }),
           description: "Resources of a pod.",
         },
@@ -39,7 +39,7 @@ export function valuesSchema({ application, traffic, ...fleet }: Fleet): unknown
               configuration: {
                 type: "object",
                 additionalProperties: { type: "string" },
-                description: "Environment variables without secrets.",
+                description: "Non-secret environment variables.",
               },
             }
           : {}),
@@ -47,7 +47,7 @@ export function valuesSchema({ application, traffic, ...fleet }: Fleet): unknown
           ? {
               openPort: {
                 ...closed({ annotations: { type: "object" }, spec: { type: "object" } }),
-                description: "For the Service that opens a port at the site's own address.",
+                description: "Settings of the Service that exposes a TCP port at the site's address.",
               },
             }
           : {}),

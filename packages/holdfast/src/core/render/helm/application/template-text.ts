@@ -17,7 +17,7 @@ export function blockOf(expression: string): string {
   return `${MARK}b${expression}${MARK}`;
 }
 
-/** Defines `variables` at the beginning, if used, as `$name`. With a condition, the object is only created if it is true. */
+/** Renders a template. Each variable that it uses is defined at the top as `$name`. `condition` wraps the object in an `if`. */
 export function templateText(
   data: unknown,
   variables: Readonly<Record<string, string>> = {},

@@ -94,7 +94,7 @@ function templateOf(fleet: Fleet, manifest: Manifest, component?: Component): un
   return changes.reduce<unknown>((data, [path, value]) => replaceAt(data, path, value), general);
 }
 
-/** Names provided by Helm: the release's namespace, its manager, the site. */
+/** Replaces the namespace and the managed-by, site and version labels with Helm expressions. */
 function named(data: unknown): unknown {
   if (Array.isArray(data)) return data.map(named);
   if (typeof data !== "object" || data === null) return data;

@@ -22,7 +22,7 @@ interface ComponentValues {
   readonly configuration?: Readonly<Record<string, string>>;
   /** Cron jobs that run at this site. */
   readonly cronJobs?: readonly string[];
-  /** For the Service that opens a port at the site's own address. */
+  /** Settings of the Service that exposes a TCP port at the site's address. */
   readonly openPort?: { readonly annotations: unknown; readonly spec: unknown };
   /** Network policy rules: addresses of the stores as seen from this site. */
   readonly storeEgress?: unknown;

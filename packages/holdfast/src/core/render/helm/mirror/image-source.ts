@@ -7,7 +7,7 @@ export interface PublishedImage {
   readonly tag: string;
 }
 
-/** Location from which a site pulls it. */
+/** Where a site pulls an image from. */
 export interface ImageSource {
   /** Host, with an optional prefix for the image's path. */
   readonly registry: string;

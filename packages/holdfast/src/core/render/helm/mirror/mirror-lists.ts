@@ -81,7 +81,7 @@ export function ownImages({ registry, application, stores }: Fleet): readonly st
 function imageList(fleet: Fleet, images: ReadonlyMap<string, string>): string {
   const head = [
     "# image, target. These images aren't published, so mirror.sh doesn't copy them. Build and push them before the first deployment:",
-    "# see images/README.md in holdfast's repository for those of holdfast and the sample, and use your own build for the application's.",
+    "# see images/README.md in holdfast's repository for holdfast's images and the sample's. Build your application's images as usual.",
     ...ownImages(fleet).map((image) => `#   ${image}`),
   ];
   return list(head.join("\n"), images);

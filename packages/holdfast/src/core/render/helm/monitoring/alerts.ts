@@ -45,7 +45,7 @@ export function alertsOf({ stores, traffic }: Fleet): readonly Alert[] {
       above: 0,
       forMinutes: 5,
       severity: "warning",
-      summary: "This site can't tell whether another one is up. Check the connection between them",
+      summary: "This site can't determine whether another site is up. Check the connection between them",
     },
     {
       name: "ProbesFail",
@@ -132,7 +132,7 @@ const DNS: Alert = {
   summary: "DNS queries for the application's host name fail with SERVFAIL",
 };
 
-/** Prometheus' own rules: https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/ */
+/** Returns the alerts as Prometheus rule groups: https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/ */
 export function prometheusGroups(fleet: Fleet) {
   return [
     {
@@ -154,7 +154,7 @@ export function prometheusGroups(fleet: Fleet) {
           labels: { severity: "critical", fleet: fleet.name },
           annotations: {
             summary:
-              "This site's controller provides no metrics. It may be down, and then this site has no vote and doesn't answer DNS queries",
+              "This site's controller reports no metrics. If it is down, this site has no vote and doesn't answer DNS queries",
           },
         },
       ],
@@ -182,7 +182,7 @@ function backupAlerts(fleet: Fleet) {
       expr: "time() - max by (store, target) (holdfast_backup_archived_seconds) > 600",
       for: "5m",
       labels,
-      annotations: { summary: "Changes of a store have not been archived for more than ten minutes" },
+      annotations: { summary: "A store's changes haven't been archived for more than ten minutes" },
     },
     {
       alert: "HoldfastBackupFailing",
@@ -198,7 +198,7 @@ function backupAlerts(fleet: Fleet) {
         .join("|")}"} == 0`,
       for: "10m",
       labels,
-      annotations: { summary: "A backup pod doesn't respond, so this site may take no backups" },
+      annotations: { summary: "A backup pod doesn't respond, so this site may not be taking backups" },
     },
     {
       alert: "HoldfastRestoreOverdue",

@@ -50,7 +50,7 @@ function panelsOf({ stores, traffic, application }: Fleet): readonly Panel[] {
       legend: "{{site}}",
     },
     {
-      title: "Duration of probes",
+      title: "Probe duration",
       kind: "timeseries",
       unit: "s",
       query: "sum by (site) (rate(holdfast_probe_seconds_sum[1m])) / sum by (site) (rate(holdfast_probes_total[1m]))",
@@ -93,14 +93,14 @@ function panelsOf({ stores, traffic, application }: Fleet): readonly Panel[] {
         ]
       : []),
     {
-      title: "CPU of the application, relative to its requests",
+      title: "Application CPU usage, relative to requests",
       kind: "timeseries",
       unit: "percentunit",
       query: `sum by (container) (rate(container_cpu_usage_seconds_total{namespace="${namespace}",container!=""}[5m])) / sum by (container) (kube_pod_container_resource_requests{namespace="${namespace}",resource="cpu"})`,
       legend: "{{container}}",
     },
     {
-      title: "Memory of the application",
+      title: "Application memory usage",
       kind: "timeseries",
       unit: "bytes",
       query: `sum by (container) (container_memory_working_set_bytes{namespace="${namespace}",container!=""})`,

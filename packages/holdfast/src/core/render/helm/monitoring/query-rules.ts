@@ -19,7 +19,7 @@ export interface QueryRule {
   readonly dimensions: readonly string[];
 }
 
-/** Alerts for metrics of the controllers, missing metrics, and metrics of the clusters (R30, R45). */
+/** Returns the alerts on controller metrics, missing metrics and cluster metrics (R30, R45). */
 export function queryRules(fleet: Fleet): readonly QueryRule[] {
   const rehearses = fleet.backups.some(({ rehearsal }) => rehearsal !== undefined);
   return [
@@ -64,7 +64,7 @@ function controllerSilent({ sites }: Fleet): QueryRule {
   return {
     name: "ControllerSilent",
     severity: "critical",
-    summary: "A site's controller provides no metrics. The controller or the site's connection may be down",
+    summary: "A site's controller reports no metrics. The controller or the site's connection may be down",
     query: [
       `datatable(observer: string)[${sites.map(({ name }) => `"${name}"`).join(", ")}]`,
       `| join kind=leftanti (AppMetrics | where Name == "holdfast_site_verdict" | distinct ${OBSERVER}) on observer`,

@@ -15,7 +15,7 @@ const CONNECTION_SECRET = "azure-monitor";
 export const collectorOfNodes: PlatformChart = {
   release: "otel-node",
   namespace: "monitoring",
-  what: "Sends logs and metrics of nodes and containers to Azure Monitor, without personal data",
+  what: "Sends node and container logs and metrics to Azure Monitor, without personal data",
   pinAt,
   values: (context) => ({
     ...common(context),
@@ -35,7 +35,7 @@ export const collectorOfNodes: PlatformChart = {
 export const collectorOfCluster: PlatformChart = {
   release: "otel-cluster",
   namespace: "monitoring",
-  what: "Sends metrics of controllers and Kubernetes events to Azure Monitor, without personal data",
+  what: "Sends controller metrics and Kubernetes events to Azure Monitor, without personal data",
   pinAt,
   values: (context) => ({
     ...common(context),
@@ -104,7 +104,7 @@ function common({ fleet, image }: PlatformContext) {
 /** Null removes a default of the chart. */
 const noReceivers = { jaeger: null, zipkin: null, otlp: null, prometheus: null };
 
-/** `scraped`: additional receivers of metrics besides those of the presets. */
+/** `scraped` lists metrics receivers to add to the presets' receivers. */
 function config({ fleet, member }: PlatformContext, scraped: readonly string[]) {
   const { personalFields } = fleet.monitoring;
   const dropped = personalFields.map((field) => `delete_key(attributes, ${JSON.stringify(field)})`);

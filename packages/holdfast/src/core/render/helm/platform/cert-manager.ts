@@ -77,7 +77,7 @@ function issuerSpec(fleet: Fleet, name: string, solver: CertificateSolver) {
       solvers: [
         solver.kind === "http-01"
           ? http01(fleet)
-          : // Uses the host's zone, not the solver's, because the sites' DNS servers redirect queries with an alias.
+          : // Uses the host's zone, not the solver's, because the sites' DNS servers answer challenge queries with a CNAME.
             { dns01: { cnameStrategy: "Follow", ...dns01(solver) }, selector: { dnsZones: [fleet.traffic.zone] } },
       ],
     },

@@ -3,14 +3,14 @@ import type { PlatformChart } from "./platform-chart.ts";
 import { pulledWith, registryAndTag, repositoryAndTag } from "./platform-chart.ts";
 
 /**
- * For stores run by operators with the files of `databases/`, instead of those of `kubernetes/`. CloudNativePG chart 0.28.2 is operator 1.29.1;
+ * Charts for stores that an operator runs, using the files in `databases/` instead of `kubernetes/`. CloudNativePG chart 0.28.2 is operator 1.29.1;
  * plugin chart 0.4.0 is v0.10.0 (charts/plugin-barman-cloud/Chart.yaml in cloudnative-pg/charts). Percona's charts have the operator's version,
  * which supports an arbiter at a third site since 1.23.0.
  */
 export const cloudnativePg: PlatformChart = {
   release: "cloudnative-pg",
   namespace: "cnpg-system",
-  what: "Operator for PostgreSQL, for the files in databases/ instead of holdfast's own servers",
+  what: "PostgreSQL operator, needed if you use databases/ instead of holdfast's own servers",
   pinAt: (fleet, member) =>
     has(fleet, member, "postgresql")
       ? {
@@ -27,7 +27,7 @@ export const cloudnativePg: PlatformChart = {
 export const barmanCloud: PlatformChart = {
   release: "plugin-barman-cloud",
   namespace: "cnpg-system",
-  what: "Plugin of CloudNativePG for backups to object storage; needs cert-manager",
+  what: "CloudNativePG plugin for backups to object storage; needs cert-manager",
   pinAt: (fleet, member) =>
     has(fleet, member, "postgresql")
       ? {
@@ -51,7 +51,7 @@ export const barmanCloud: PlatformChart = {
 export const perconaMongodb: PlatformChart = {
   release: "psmdb-operator",
   namespace: "psmdb-system",
-  what: "Operator for MongoDB, for the files in databases/ instead of the plain replica set",
+  what: "MongoDB operator, needed if you use databases/ instead of the plain replica set",
   pinAt: (fleet, member) =>
     has(fleet, member, "mongodb")
       ? {
@@ -66,7 +66,6 @@ export const perconaMongodb: PlatformChart = {
     ...pulledWith(fleet),
     image: repositoryAndTag(image("operator")),
     watchNamespace: fleet.application.namespace,
-    // Disables telemetry.
     disableTelemetry: true,
   }),
 };
@@ -75,7 +74,7 @@ function has(fleet: Fleet, member: Member, engine: "postgresql" | "mongodb"): bo
   return operatedStores(fleet, member).some((store) => store.engine === engine);
 }
 
-/** Stores with resources for an operator. Excludes single arbiters, and DocumentDB, which no operator's image contains. */
+/** Stores with resources for an operator. Excludes sites that have only an arbiter, and DocumentDB, which no operator's image contains. */
 export function operatedStores({ stores }: Fleet, { name }: Member): readonly Store[] {
   return stores.filter((store) =>
     store.engine === "postgresql"

@@ -12,7 +12,8 @@ const CHART = "nginx-ingress";
 const DEFAULT_CERTIFICATE = "ingress-default-server";
 
 /**
- * F5's NGINX Ingress Controller, open source: the pattern's NGINX, with security fixes (R14, R34, R141). Chart 2.7.3 is controller 5.6.3; keys:
+ * F5's NGINX Ingress Controller, open-source edition. It meets the pattern's NGINX requirement and still gets security fixes (R14, R34, R141). Chart
+ * 2.7.3 is controller 5.6.3; keys:
  * charts/nginx-ingress/values.yaml in nginx/kubernetes-ingress. It validates resources itself, without a webhook.
  */
 export const f5Nginx: PlatformChart = {
@@ -43,10 +44,9 @@ export const f5Nginx: PlatformChart = {
         replicaCount: 2,
         podDisruptionBudget: { enabled: true, minAvailable: 1 },
         resources: { requests: { cpu: "100m", memory: "128Mi" }, limits: { memory: "512Mi" } },
-        // Supports only plain Ingresses: no custom resources, and no snippets that become configuration.
+        // Supports only plain Ingresses: no custom resources, and no snippets that inject raw NGINX configuration.
         enableCustomResources: false,
         enableSnippets: false,
-        // Disables telemetry.
         telemetryReporting: { enable: false },
         // Otherwise it rejects TLS connections without a host name, such as Traffic Manager's probes.
         ...(hasTls(fleet) ? { defaultTLS: { secret: `${NAMESPACE}/${DEFAULT_CERTIFICATE}` } } : {}),

@@ -5,7 +5,7 @@ import { pulledWith, repositoryAndTag } from "./platform-chart.ts";
 export const metricsServer: PlatformChart = {
   release: "metrics-server",
   namespace: "kube-system",
-  what: "CPU and memory of pods, for autoscaling",
+  what: "Pod CPU and memory metrics, for autoscaling",
   pinAt: ({ application }, { role, platform }) =>
     role === "witness" ||
     platform.kind === "azure-stack-hub" ||

@@ -24,7 +24,7 @@ export function platformFiles(fleet: Fleet, member: Member): readonly RenderedFi
     ...installed.flatMap(({ chart, pin, context }) => [
       {
         path: `platform/${chart.release}/values.yaml`,
-        content: `# ${chart.what}.\n# Chart ${pin.chart} ${pin.version} of ${pin.repository}\n${toYaml(chart.values(context))}`,
+        content: `# ${chart.what}.\n# Chart ${pin.chart} ${pin.version} from ${pin.repository}\n${toYaml(chart.values(context))}`,
       },
       ...Object.entries(chart.manifests?.(context) ?? {}).map(([name, manifest]) => ({
         path: `platform/${chart.release}/${name}`,

@@ -19,7 +19,7 @@ const GRAFANA_SECRET = "holdfast-grafana";
 export const prometheusStack: PlatformChart = {
   release: "kube-prometheus-stack",
   namespace: "monitoring",
-  what: "Metrics of nodes, containers and controllers, with alerts and dashboards, within the site",
+  what: "Site-local metrics, alerts and dashboards for nodes, containers and controllers",
   fleetValues: prometheusValues,
   manifests: ({ fleet }) => ({
     // Grafana's sidecar finds it by its label.

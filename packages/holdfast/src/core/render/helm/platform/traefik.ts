@@ -34,7 +34,6 @@ export const traefik: PlatformChart = {
       ingressClass: { enabled: true, isDefaultClass: true, name: "traefik" },
       // Supports only plain Ingresses, with prefixes as defined by Kubernetes: /api doesn't match /apis.
       providers: { kubernetesCRD: { enabled: false }, kubernetesIngress: { strictPrefixMatching: true } },
-      // Disables the check for new versions.
       global: { checkNewVersion: false, sendAnonymousUsage: false },
       ...(fleet.traffic.tls.kind === "none" ? {} : { ports: { web: REDIRECTED } }),
       service: {

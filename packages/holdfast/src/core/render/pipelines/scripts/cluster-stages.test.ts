@@ -163,7 +163,7 @@ describe("another site that does not answer", () => {
     const down = `:${orlando.peering.ingress!.host}:`;
     const run = verified(down);
     expect([run.status, run.stdout]).toEqual([0, ""]);
-    expect(run.stderr).toMatch(/warning: orlando doesn't respond to users at 10\.101\.1\.100/);
+    expect(run.stderr).toMatch(/warning: orlando isn't serving users at 10\.101\.1\.100/);
     expect(run.stderr).not.toContain("seattle does not");
     expect(verified(down, { TF_BUILD: "True" }).stdout).toMatch(/^##vso\[task\.logissue type=warning\]orlando /);
     expect(verified(down, { GITHUB_ACTIONS: "true" }).stdout).toMatch(/^::warning::orlando /);

@@ -77,7 +77,7 @@ function applyCommand(fleet: Fleet, member: Member): string {
   );
 }
 
-/** When every voter has published its login, each site gets those of the others, and must then be able to serve users. */
+/** Runs after all voters have published their logins. Installs the other voters' logins, then checks that the site serves users. */
 export function verifyScript(fleet: Fleet, member: Member): string {
   const { name: site } = member;
   const isHosted = agentFor(fleet, member, { management: false, kubernetesApi: true }).kind === "hosted";

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Phase 2: this site's ends of the tunnels. The gateways of all peers must have addresses.
+# Phase 2: creates this site's ends of the tunnels. All peer gateways must already have addresses.
 # The keys of the tunnels must be in the Hub's own vault: see fill-hub-vault.sh in this site's folder in access/.
 # Environment: the variables in REQUIRED.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.

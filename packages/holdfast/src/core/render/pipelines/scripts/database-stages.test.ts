@@ -84,7 +84,7 @@ describe("the program that runs a store", () => {
   it("is asked again where the name is no store's", () => {
     const done = run(bank, "seattle", "deploy", [], "ratings-bd");
     expect([done.status, done.calls]).toEqual([2, []]);
-    expect(done.stderr).toContain("contains ratings-bd, which isn't a store of this fleet. It has ratings-db");
+    expect(done.stderr).toContain("contains ratings-bd, which isn't a store of this fleet. Its stores are: ratings-db");
   });
 
   it("is never two: neither beside holdfast's own servers nor beside an operator's", () => {

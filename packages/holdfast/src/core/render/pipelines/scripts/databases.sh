@@ -2,7 +2,7 @@
 # databases.sh deploy | first-deploy | redeploy | scale | upgrade | upgrade-os-image | rotate-certs | rest | ready
 # Deploys the stores in HOLDFAST_OPERATED_STORES at this site as resources of their operators, and ignores others. You can run it again.
 # Shows the changes, applies them, and waits until each store is ready. Never recreates an existing store, and never moves its primary.
-# first-deploy skips stores that need a later site: run it again with rest for those. ready only waits for all stores.
+# Mode first-deploy skips stores that depend on a later site, and mode rest deploys those. Mode ready only waits for all stores.
 # Environment: ADMIN_KUBECONFIG, the content of the administrator's kubeconfig; HOLDFAST_OPERATED_STORES.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
@@ -10,7 +10,7 @@ SITE=''
 NAMESPACE=''
 OWN_SELECTOR=''
 FILL_SECRETS=''
-# Each list has one entry for each store. An empty entry doesn't apply to that store.
+# Each list has one entry per store. An empty entry means that the setting doesn't apply to that store.
 STORES=()
 RESOURCES=()
 DEFINITIONS=()
@@ -96,7 +96,7 @@ check_store() { # check_store INDEX: finds known problems before any change
   fi
 }
 
-deploy_store() { # deploy_store INDEX: certificates first, so that errors refer to them and not to servers that don't start
+deploy_store() { # deploy_store INDEX: applies certificates first, so that a certificate error isn't reported as a server that won't start
   local certificates
   read -r -a certificates <<< "${CERTIFICATES[$1]}"
   show "$root/databases/$SITE/${STORES[$1]}"

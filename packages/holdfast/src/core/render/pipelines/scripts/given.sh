@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Azure Pipelines passes the literal text for variables that aren't set.
+# Azure Pipelines passes an unset variable as the literal text $(NAME).
 given() { # given NAME...: requires these variables
   local name
   for name in "$@"; do

@@ -74,7 +74,7 @@ export function connectionsScript(place: HubPlace): string | undefined {
   );
 }
 
-/** Uses its own configuration, so that the caller stays signed in to the cloud with the secrets. */
+/** Uses its own configuration, so that the caller stays signed in to the cloud that holds the secrets. */
 function signInToHub({ platform }: HubPlace): string {
   const { management, storageSuffix, vaultDnsSuffix } = hubEndpoints(platform);
   return shellScript(hubLogin, {

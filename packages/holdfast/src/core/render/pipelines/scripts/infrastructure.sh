@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Phase 1: the virtual network and the VPN gateway, which takes up to 45 minutes the first time.
+# Phase 1: creates the virtual network and the VPN gateway. This takes up to 45 minutes the first time.
 # Environment: the variables in REQUIRED.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
@@ -27,5 +27,5 @@ cd "$root/arm/$SITE"
 source deployments.sh
 [ "$HAS_GATEWAY" = yes ] || exit 0
 address="$(az deployment group show --name 1-network --resource-group "$RESOURCE_GROUP" --query properties.outputs.gatewayAddress.value --output tsv)"
-say "address of the gateway of $SITE: $address"
+say "gateway address of $SITE: $address"
 [ -z "$PUT" ] || printf '%s' "$address" | as_caller "$root/$PUT" "$REFERENCE"

@@ -26,7 +26,7 @@ warn() {
 }
 probe() { # probe SITE ADDRESS CONNECT-TO: connects like a user, but to this address, regardless of DNS
   curl --silent --show-error --fail --output /dev/null --max-time 10 ${CA_FILE:+--cacert "$CA_FILE"} --connect-to "$3" "$URL" ||
-    warn "$1 doesn't respond to users at $2. Continuing without it"
+    warn "$1 isn't serving users at $2. Continuing without it"
 }
 
 [ -z "$FILL_SECRETS" ] || "$root/$FILL_SECRETS"

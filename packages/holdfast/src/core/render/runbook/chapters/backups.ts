@@ -23,7 +23,14 @@ export function backups(facts: Facts): readonly Block[] {
       "The fleet file defines when backups are taken and where they are stored. Which program takes them depends on how the store is run.",
     ),
     table(
-      ["store", "due", "kept", "where", "with an operator (`rendered/databases`)", "with holdfast's own servers"],
+      [
+        "store",
+        "schedule",
+        "backups kept",
+        "location",
+        "with an operator (`rendered/databases`)",
+        "with holdfast's own servers",
+      ],
       planned.map(({ backup, store }) => [
         store.name,
         `\`${backup.schedule}\` UTC`,
@@ -76,7 +83,7 @@ function keep({ keep: count, external }: Backup, target: string): string {
 function continuous({ name }: PostgresqlStore): readonly Block[] {
   return [
     text(
-      "Changes are archived within seconds, so you can restore to any point in time since the oldest backup. The first command shows these times, archives that are behind, and the last test restore. The second takes a backup now, for example before a risky change.",
+      "Changes are archived within seconds, so you can restore to any point in time since the oldest backup. The first command shows the restorable time range, any archiving lag, and the last test restore. The second takes a backup now, for example before a risky change.",
       `Keep a copy of the key \`age-identity\` of the Secret \`${backupNames(name).workload}\` outside the sites. If the clusters are lost, the backups can only be read with it, or with a key of \`access.stateRecipients\`.`,
     ),
     code("holdfast backups", `holdfast backup ${name}`),
@@ -88,7 +95,7 @@ function archive(facts: Facts, backup: Backup, store: MongodbStore): readonly Bl
   const { target } = route(facts, backup, dataSites(store));
   return [
     text(
-      `Run this on a machine in the network of ${target}, with the MongoDB Database Tools. \`mongodump.yaml\` contains the key \`password\` with the administrator's password (Secret \`${secretNames(store.name).system}\`, whose \`username\` replaces USER). Make the file readable only for its user. \`ca.crt\` is the key of that name in \`${secretNames(store.name).tls}\`.`,
+      `Run this on a machine in the network of ${target}, with the MongoDB Database Tools. \`mongodump.yaml\` contains the key \`password\` with the administrator's password (Secret \`${secretNames(store.name).system}\`, whose \`username\` replaces USER). Make the file readable only by its owner. \`ca.crt\` is the \`ca.crt\` key of the Secret \`${secretNames(store.name).tls}\`.`,
       keep(backup, target),
     ),
     code(
@@ -106,9 +113,9 @@ export function keptBeside({ backups: plans, stores }: Fleet): readonly string[]
     const data = new Set<string>(dataSites(store));
     const both = targets.filter((site) => data.has(site));
     const apart = [...targets.filter((site) => !data.has(site)), ...external.map((each) => each.name)];
-    if (both.length === 0) return [`No site that stores backups of ${name} has its data.`];
+    if (both.length === 0) return [`Backups of ${name} are stored only at sites that don't hold its data.`];
     return [
-      `Backups of ${name} are never stored at the site where they are taken. But ${joined(both)} ${both.length === 1 ? "has" : "have"} the data, too, and would lose it together with the backups there. ${
+      `Backups of ${name} are never stored at the site where they are taken. But ${joined(both)} also ${both.length === 1 ? "holds" : "hold"} a copy of the data, so a failure there loses both that copy and the backups. ${
         apart.length === 0
           ? "To store backups separately from the data, add a target under `backups[].external`."
           : `${joined(apart)} ${apart.length === 1 ? "has" : "have"} only backups.`

@@ -11,7 +11,7 @@ export function standUpByHand(facts: Facts): readonly Step[] {
   return [
     ...membersOf(facts.fleet).flatMap((member) => standUpAt(facts, member)),
     step(
-      "All clusters exist, and your kubeconfig has a context for each, named like the site. This command creates Secrets and logins, deploys to all sites, and waits until they are healthy.",
+      "Make sure that all clusters exist, and that your kubeconfig has a context for each, named after its site. This command creates Secrets and logins, deploys to all sites, and waits until they are healthy.",
       applyCommand(),
     ),
   ];
@@ -45,7 +45,7 @@ function standUpAt({ fleet, hubs }: Facts, member: Member): readonly Step[] {
       ? []
       : [
           step(
-            `${name}: create its Secrets from the vault. Logins to other voters are still missing, as expected.`,
+            `${name}: create its Secrets from the vault. The logins to other voters don't exist yet, which is expected.`,
             `kubectl --context ${name} apply --server-side --field-manager holdfast --filename rendered/kubernetes/${name}/00-namespaces.yaml`,
             `kubectl config use-context ${name} && rendered/access/${name}/fill-secrets.sh`,
           ),

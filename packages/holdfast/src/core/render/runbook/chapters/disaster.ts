@@ -14,7 +14,9 @@ export function planned(facts: Facts): readonly Block[] {
   const other = fleet.sites.map(({ name }) => name).find((name) => name !== first) ?? first;
   return [
     chapter("Planned switchover"),
-    text(`Before maintenance of a site, in this example ${first}, move its primaries and users to other sites.`),
+    text(
+      `Before you do maintenance on a site, move its primaries and users to other sites. This example uses ${first}.`,
+    ),
     ...(postgresql.length === 0
       ? []
       : [
@@ -27,7 +29,7 @@ export function planned(facts: Facts): readonly Block[] {
               ),
           ),
           text(
-            "No acknowledged write is lost. Writes are refused for a moment, and the command prints for how long. If the other site doesn't have all data, the command changes nothing.",
+            "No acknowledged write is lost. Writes are refused briefly, and the command prints for how long. If the target site hasn't caught up, the command changes nothing.",
           ),
         ]),
     ...steering(facts, first),
@@ -68,7 +70,7 @@ export function lost(facts: Facts): readonly Block[] {
     chapter("A site is lost"),
     section("What happens automatically"),
     table(
-      ["after at most", "what"],
+      ["after at most", "what happens"],
       [
         [
           shown(verdictMs(fleet)),
@@ -82,7 +84,7 @@ export function lost(facts: Facts): readonly Block[] {
           .filter(({ sites }) => sites.length > 1)
           .map(({ name, lease, sites }) => [
             `${shown(lease.ttlMs)} and an election`,
-            `${name}: if its primary was at this site, one of ${joined(sites)} with all data becomes primary, with the votes of ${joined(voters(facts))}`,
+            `${name}: if its primary was at this site, an in-sync standby becomes primary (sites: ${joined(sites)}; voters: ${joined(voters(facts))})`,
           ]),
         ...mongodb.map((store) => electionRow(facts, store)),
       ],
@@ -90,18 +92,18 @@ export function lost(facts: Facts): readonly Block[] {
     section("What to do"),
     steps(
       step(
-        `Check the status from any remaining site: which sites respond, and which they can reach${postgresql.length > 0 ? `; for ${joined(postgresql.map(({ name }) => name))} also the primary and the standbys in sync. If no standby is in sync, another failure stops writes or loses data` : ""}.`,
+        `Check the status from any remaining site. It shows which sites respond and which sites they can reach${postgresql.length > 0 ? `, and the primary and in-sync standbys of ${joined(postgresql.map(({ name }) => name))}. If no standby is in sync, another failure stops writes or loses data` : ""}.`,
         "holdfast status holdfast.yaml",
       ),
       ...lookAtSets(facts),
-      `Don't change the other sites: no upgrades, reboots or deployments that can wait.${facts.hasPipeline ? " Approve nothing in the pipeline." : ""}`,
+      `Postpone upgrades, reboots and deployments at the other sites unless they are urgent.${facts.hasPipeline ? " Don't approve any pipeline stages." : ""}`,
       "Notify the people listed under **Contacts**. Find out whether the cause is the site, its network, or a shared service.",
       ...(hubs.length > 0
         ? [
             "If a whole Hub is lost, its operator first restores the Hub from its infrastructure backup, which contains no application data.",
           ]
         : []),
-      `If the site returns, it recovers automatically${mongodb.length > 0 ? ", but you have to restore votes that were removed" : ""}: ${postgresql.length > 0 ? "it stays fenced until it has caught up, then rejoins" : "its members catch up from the others and vote again"}.`,
+      `If the site returns, it recovers automatically${mongodb.length > 0 ? ", but you have to restore any votes that you removed" : ""}: ${postgresql.length > 0 ? "it stays fenced until it has caught up, then rejoins" : "its members catch up from the others and vote again"}.`,
     ),
     ...(alone.length > 0
       ? [
@@ -141,10 +143,10 @@ export function back(facts: Facts): readonly Block[] {
   return [
     chapter("Recover the site"),
     steps(
-      `Restore power, network and links, then the cluster. Its workloads can start immediately: ${postgresql.length > 0 ? "databases refuse connections until they know the current primary" : "members follow the current primary"}.`,
+      `Restore power, network and links, then the cluster. It is safe to start its workloads immediately: ${postgresql.length > 0 ? "databases refuse connections until they know the current primary" : "members follow the current primary"}.`,
       ...postgresql.map(
         ({ name }) =>
-          `${name}: the server is rewound or cloned from the primary, and then follows it. It counts as a standby when it has all data. \`holdfast status\` shows the progress.`,
+          `${name}: the server is rewound or cloned from the primary, and then follows it. It counts as a standby once it has caught up. \`holdfast status\` shows the progress.`,
       ),
       ...mongodb.flatMap((store) => [
         `${store.name}: its members catch up from the others. If one was down for longer than the oplog covers, it copies all data again.`,
@@ -155,7 +157,7 @@ export function back(facts: Facts): readonly Block[] {
         .filter(({ sites }) => sites.length > 1)
         .map(({ name, failback, sites, soakMs }) =>
           failback === "automatic"
-            ? `${name}: the primary returns to ${sites[0] ?? ""} automatically, ${shown(soakMs)} after that site has all data.`
+            ? `${name}: the primary returns to ${sites[0] ?? ""} automatically, ${shown(soakMs)} after that site has caught up.`
             : `${name}: the primary stays where it is. To move it back, run \`holdfast switchover ${name} --to ${sites[0] ?? ""} --file holdfast.yaml\`.`,
         ),
       ...(facts.hasPipeline
@@ -186,7 +188,7 @@ export function witness({ fleet, postgresql, mongodb, hasPipeline }: Facts): rea
       `Repair it, or recreate it elsewhere with the same name: change its address in the fleet file, render, ${hasPipeline ? "and run the pipeline for it" : "and follow **Deploy the fleet** for it, including the logins to voters"}.`,
       ...(postgresql.length === 0
         ? []
-        : ["A rebuilt voter has lost its state. The others detect that and add it again automatically."]),
+        : ["A rebuilt voter starts with no state. The other voters detect this and add it back automatically."]),
       ...mongodb
         .filter(({ members }) => members.some(({ site }) => site === name))
         .map((store) => `${store.name}: its arbiter starts without data and needs no action.`),
@@ -204,7 +206,7 @@ export function restore({ fleet }: Facts): readonly Block[] {
   return [
     chapter("Restore from a backup"),
     text(
-      "Use a backup if data was deleted by mistake or corrupted by a release, because replicas have the same error. Changes after the restored time are lost, so the person responsible for the data must decide.",
+      "Use a backup if data was deleted by mistake or corrupted by a release, because the damage has been replicated to all sites. Changes after the restored time are lost, so the person responsible for the data must decide.",
     ),
     ...(fleet.backups.length === 0
       ? [text("**The fleet file has no backups.** There is nothing to restore.")]
@@ -233,7 +235,7 @@ export function redeploy(facts: Facts): readonly Block[] {
   return [
     chapter("Redeploy from code"),
     text(
-      "The application needs no backup of its running instances, because everything except the data is in Git. You can redeploy it to the same Hub or cluster, or to another one.",
+      "You don't need to back up the application's running instances, because everything except the data is in Git. You can redeploy it to the same Hub or cluster, or to another one.",
     ),
     steps(
       "For another cluster, change `platform`, `network` and `addresses` in the fleet file, check, render, and commit.",
@@ -245,11 +247,11 @@ export function redeploy(facts: Facts): readonly Block[] {
         : []),
       hasPipeline
         ? step(
-            `Run the pipeline for the site, in this example ${site}. It also updates the VPNs of the other sites, because a rebuilt gateway has a new address.`,
+            `Run the pipeline for the site (${site} in this example). It also updates the VPNs of the other sites, because a rebuilt gateway has a new address.`,
             runCommand(facts, "redeploy", site),
           )
         : step(
-            `Install the platform as described in **Deploy the fleet**, in this example for ${site}. Then deploy, which also gives the other sites its new login.`,
+            `Install the platform as described in **Deploy the fleet** (for ${site} in this example). Then deploy. This also distributes the site's new login to the other sites.`,
             applyCommand(),
           ),
       ...(fleet.traffic.provider === "azure-traffic-manager"
@@ -258,7 +260,7 @@ export function redeploy(facts: Facts): readonly Block[] {
           ]
         : []),
       step(
-        `Its stores copy their data from the primary. Wait until they have caught up.${facts.mongodb.length === 0 ? "" : " MongoDB members are then SECONDARY; see **A site is lost** for the command."}`,
+        `Its stores copy their data from the primary. Wait until they have caught up.${facts.mongodb.length === 0 ? "" : " MongoDB members have caught up when their state is SECONDARY. See **A site is lost** for the command that shows it."}`,
         "holdfast status holdfast.yaml",
       ),
     ),

@@ -49,7 +49,7 @@ function drainsOf(facts: Facts, store: MongodbStore): readonly (readonly Block[]
             run(...setPriorities(priorities.map(([host, priority]) => [host, Math.min(priority, lowered)]))),
           ),
           step(`Check that no member at ${site} is PRIMARY. This takes ${takeover(store)}.`, run(STATES)),
-          `Do the maintenance. Don't deploy meanwhile: a deployment restores the priorities of the fleet file as soon as all members are healthy.`,
+          `Do the maintenance. Don't deploy during it: a deployment restores the priorities of the fleet file as soon as all members are healthy.`,
           step(
             "When the members are SECONDARY again, restore the priorities of the fleet file.",
             run(...setPriorities(priorities)),
@@ -60,7 +60,7 @@ function drainsOf(facts: Facts, store: MongodbStore): readonly (readonly Block[]
   });
 }
 
-/** A member with a higher priority calls an election after one timeout, and one more for each member before it. */
+/** A member with a higher priority calls an election after one timeout, plus one more timeout for each member that ranks above it. */
 function takeover({ electionTimeoutMs, members }: MongodbStore): string {
   return `${shown(electionTimeoutMs)} to ${shown(electionTimeoutMs * members.length)}`;
 }
@@ -87,7 +87,7 @@ export function lookAtSets({ fleet, mongodb }: Facts): readonly Step[] {
   return mongodb.map((store) => {
     const members = placedMongodbMembers(fleet, store).filter(({ role }) => role === "data");
     return step(
-      `${store.name}: ask a member which one is PRIMARY and which don't respond, in this example at ${members[0]?.site ?? ""}. For another site, change \`--context\` and the address of the members.`,
+      `${store.name}: check which member is PRIMARY and which members don't respond. This example queries a member at ${members[0]?.site ?? ""}. For another site, change \`--context\` and the address of the members.`,
       mongoshCommand(fleet, store, { members, direct: true }, STATES),
     );
   });
@@ -112,7 +112,7 @@ function votesAfter({ fleet }: Facts, store: MongodbStore, loss: AfterLoss): rea
   const direct = (...lines: readonly string[]) =>
     mongoshCommand(fleet, store, { members: left, direct: true }, ...lines);
   const forced = step(
-    `${kind === "silent" ? "Force the change only if that command fails twice, with `CurrentConfigNotCommittedYet` or after a minute." : "Without a primary, you must force the removal of the lost members' votes, at one of the remaining members."} **A forced change needs no majority.** If members at ${site} still run and elect their own primary, both primaries accept writes, and the writes of one are discarded later. So first make sure that these members are down and stay down: switch off their power, or disconnect their network.`,
+    `${kind === "silent" ? "Force the change only if that command fails twice, with `CurrentConfigNotCommittedYet` or after a minute." : "There is no primary, so you must remove the lost members' votes by force. Run this on one of the remaining members."} **A forced change needs no majority.** If members at ${site} still run and elect their own primary, both primaries accept writes, and the writes of one are discarded later. So first make sure that these members are down and stay down: switch off their power, or disconnect their network.`,
     direct(...takeVotesByForce(lost)),
   );
   const see = step("Check that one member is PRIMARY, and that writes work.", run(STATES));

@@ -8,7 +8,7 @@ import { applyCommand } from "./by-hand.ts";
 /** Describes how to run AKS Engine's script, or the pipeline that contains it. */
 function engineStep(facts: Facts, mode: string, site: string) {
   return facts.hasPipeline
-    ? step(`Run it for ${site}.`, runCommand(facts, mode, site))
+    ? step(`Run the pipeline for ${site}.`, runCommand(facts, mode, site))
     : step(`On the machine that deployed the cluster at ${site}:`, `rendered/aks-engine/${site}/${mode}.sh`);
 }
 
@@ -23,13 +23,13 @@ export function scale(facts: Facts): readonly Block[] {
   return [
     chapter("Scale"),
     text(
-      "You can scale the replicas of the application, the nodes of a cluster, and the hardware (fastest first). Each site needs enough capacity for all users.",
+      "You can scale at three levels, from fastest to slowest: application replicas, cluster nodes, and hardware. Each site needs enough capacity for all users.",
     ),
     table(["component", "replicas at each site"], autoscaled),
     ...(facts.hasPipeline
       ? [
           text(
-            "Change `replicas` or `resources` in the fleet file, render, and commit. The pipeline updates one site after the other.",
+            "Change `replicas` or `resources` in the fleet file, render, and commit. The pipeline updates one site at a time.",
           ),
         ]
       : [text("Change `replicas` or `resources` in the fleet file, and commit it."), code(applyCommand())]),
@@ -38,7 +38,7 @@ export function scale(facts: Facts): readonly Block[] {
       : [
           section("Nodes"),
           table(
-            ["cluster", "current nodes", "in the subscription (maximum 50)"],
+            ["cluster", "current nodes", "subscription (at most 50 nodes)"],
             hubs.map((hub) => [
               hub.name,
               `${hub.cluster.controlPlane.count} control plane, ${nodesOf(hub) - hub.cluster.controlPlane.count} workers`,
@@ -46,7 +46,7 @@ export function scale(facts: Facts): readonly Block[] {
             ]),
           ),
           steps(
-            "Change `workerPools[].count` of one site. `holdfast check` verifies quotas, the limit of nodes in the subscription, and addresses. The number of control-plane nodes can't be changed.",
+            "Change `workerPools[].count` of one site. `holdfast check` verifies quotas, the subscription's node limit, and addresses. The number of control-plane nodes can't be changed.",
             step(
               "Render, review, and commit.",
               "holdfast render holdfast.yaml --diff rendered",
@@ -58,7 +58,7 @@ export function scale(facts: Facts): readonly Block[] {
           ),
           section("The Hub itself"),
           text(
-            "A Hub is extended by buying a scale unit with more servers, which its operator adds. Then ask for higher quotas for the subscription.",
+            "To add capacity to a Hub, buy a scale unit with more servers and have the Hub's operator add it. Then request higher quotas for the subscription.",
           ),
         ]),
   ];
@@ -86,7 +86,7 @@ export function upgrade(facts: Facts): readonly Block[] {
       "You are responsible for upgrades. Upgrade one site, wait until it has been healthy for a day, then continue with the next.",
     ),
     table(
-      ["cluster", "Kubernetes", "AKS Engine", "takes"],
+      ["cluster", "Kubernetes", "AKS Engine", "upgrade time"],
       hubs.map((hub) => [hub.name, hub.cluster.kubernetesVersion, hub.platform.engine.version, upgradeTime(hub)]),
     ),
     section("Kubernetes, with the base image"),
@@ -111,12 +111,12 @@ export function upgrade(facts: Facts): readonly Block[] {
     text(
       fleet.maintenance.unattendedUpgrades
         ? "Nodes install security updates automatically, but don't reboot."
-        : "Nodes don't install updates automatically (`maintenance.unattendedUpgrades: false`), only with upgrades.",
+        : "Nodes don't install updates automatically (`maintenance.unattendedUpgrades: false`). They get them only when you upgrade.",
       fleet.maintenance.reboots === "kured"
         ? "kured drains and reboots one node at a time, in these windows, which never overlap:"
         : "You have to reboot nodes yourself (`maintenance.reboots: manual`): `kubectl drain`, reboot, `kubectl uncordon`, one node at a time, and one site at a time.",
     ),
-    ...(windows.length === 0 ? [] : [table(["site", "days", "from", "for"], windows)]),
+    ...(windows.length === 0 ? [] : [table(["site", "days", "start", "duration"], windows)]),
   ];
 }
 
@@ -131,7 +131,7 @@ export function rotate(facts: Facts): readonly Block[] {
       : [
           section("A cluster's certificates"),
           text(
-            "AKS Engine creates new certificates for etcd, the API server and kubeconfigs. **The Kubernetes API is unavailable meanwhile**, so drain the site first. The application's pods keep running.",
+            "AKS Engine creates new certificates for etcd, the API server and kubeconfigs. **The Kubernetes API is unavailable during the rotation**, so drain the site first. The application's pods keep running.",
           ),
           steps(
             engineStep(facts, "rotate-certs", first),
@@ -172,7 +172,7 @@ export function rotate(facts: Facts): readonly Block[] {
           ...(facts.hasPipeline
             ? [
                 text(
-                  "Delete the service account at one voter, and run the pipeline until the other sites have its new login. Until then its vote is missing. Continue with the next voter only when `holdfast status` shows that all sites reach this one.",
+                  "Delete the service account at one voter, and run the pipeline until the other sites have its new login. Until then, that voter can't vote. Continue with the next voter only when `holdfast status` shows that all sites reach this one.",
                 ),
                 code(`kubectl --context ${first} --namespace holdfast-system delete serviceaccount holdfast-voter`),
               ]

@@ -11,7 +11,7 @@ export function overview(facts: Facts): readonly Block[] {
   return [
     chapter("The fleet"),
     table(
-      ["place", "where", "platform", "API server", "ingress"],
+      ["site", "location", "platform", "API server", "ingress"],
       membersOf(fleet).map(({ name, role, location, platform, addresses }) => [
         `**${name}**${role === "witness" ? " (witness)" : ""}`,
         markdownText([location.dataCentre, location.region].filter(Boolean).join(", ")),
@@ -27,15 +27,15 @@ export function overview(facts: Facts): readonly Block[] {
     text(
       `Users open \`${fleet.traffic.host}\`.`,
       `Sites are updated in this order: ${joined(facts.order)}.`,
-      "The commands on this page use kubectl contexts named like the sites.",
+      "The commands on this page use kubectl contexts named after the sites.",
     ),
     chapter("Contacts"),
     fleet.monitoring.alertMail === undefined
       ? text(
-          "The fleet file has no address for alerts (`monitoring.alertMail`). Write names and phone numbers here, on paper.",
+          "The fleet file has no address for alerts (`monitoring.alertMail`). Write names and phone numbers on the printed copy of this page.",
         )
       : text(
-          `Alerts are sent to **${fleet.monitoring.alertMail}**. Write the phone numbers of these people here, on paper, because mail may be unavailable, too.`,
+          `Alerts are sent to **${fleet.monitoring.alertMail}**. Email may also be down during an outage, so write the recipients' phone numbers on the printed copy of this page.`,
         ),
     list(
       ...facts.hubs.map(
@@ -49,7 +49,7 @@ export function overview(facts: Facts): readonly Block[] {
     text(
       "Values are calculated from the fleet file (predicted), or come from the vendor's documentation. A failover can take longer on busy machines. Use `holdfast lab` and `holdfast simulate` to measure them.",
     ),
-    table(["what", "duration", "source"], durations(facts)),
+    table(["event", "duration", "source"], durations(facts)),
   ];
 }
 
@@ -66,7 +66,7 @@ function durations(facts: Facts): readonly (readonly string[])[] {
     [
       "Its address expires in DNS caches",
       shown(seen + ttlSeconds * 1000),
-      `predicted: the time above, and the TTL of ${ttlSeconds} s`,
+      `predicted: the time above, plus the TTL of ${ttlSeconds} s`,
     ],
     [
       "A recovered site gets traffic again",
@@ -92,7 +92,7 @@ function durations(facts: Facts): readonly (readonly string[])[] {
                   [
                     `${name}: the primary returns to ${sites[0] ?? ""} automatically`,
                     shown(soakMs),
-                    "predicted: the soak time, after the site has all data",
+                    "predicted: the soak time, after the site has caught up",
                   ],
                 ]
               : []),
@@ -101,13 +101,13 @@ function durations(facts: Facts): readonly (readonly string[])[] {
     ...mongodb.map(({ name, electionTimeoutMs }) => [
       `${name}: the members elect a new primary`,
       `${shown(electionTimeoutMs)} and a few seconds`,
-      "predicted: the election timeout, and the election",
+      "predicted: the election timeout, plus the election itself",
     ]),
     ...(hubs.length === 0
       ? []
       : [
           ["A VPN gateway is created", "up to 45 minutes", "Microsoft's documentation"],
-          ["A cluster is built", "half an hour or more", "Microsoft's documentation, also for the next rows"],
+          ["A cluster is built", "half an hour or more", "Microsoft's documentation (also for the rows below)"],
           ...hubs.map((hub) => [
             `Upgrade at ${hub.name}`,
             upgradeTime(hub),
@@ -142,7 +142,7 @@ export function decisions(facts: Facts): readonly Block[] {
         ],
         [
           "Writes fail, but the sites are up",
-          "there is no majority of votes, or no standby had all data",
+          "there is no majority of votes, or no standby was in sync",
           whoIsMissing(facts),
         ],
         [
@@ -176,7 +176,7 @@ function whoIsMissing({ postgresql, mongodb }: Facts): string {
 
 function whichAgents(fleet: Fleet): Block {
   return table(
-    ["place", "Hub's management endpoints on the Internet", "Kubernetes API on the Internet", "pipeline agents"],
+    ["site", "Hub's management endpoints on the Internet", "Kubernetes API on the Internet", "pipeline agents"],
     membersOf(fleet).map(({ name, platform, network: { internet } }) => {
       const hub = platform.kind === "azure-stack-hub";
       const yes = (reached: boolean) => (reached ? "yes" : "no");
@@ -187,7 +187,7 @@ function whichAgents(fleet: Fleet): Block {
         yes(internet.kubernetesApi),
         own === undefined
           ? "see `pipelines/README.md`"
-          : `self-hosted for endpoints that aren't on the Internet: \`${own}\``,
+          : `self-hosted, for endpoints that aren't on the Internet: \`${own}\``,
       ];
     }),
   );

@@ -14,7 +14,7 @@ export function standUp(facts: Facts): readonly Block[] {
   return [
     chapter("Deploy the fleet"),
     text(
-      "From the fleet file to a running application. You can repeat each step. The folder `rendered` contains the output of `holdfast render`.",
+      "These steps take you from the fleet file to a running application. Each step is safe to repeat. The folder `rendered` contains the output of `holdfast render`.",
     ),
     steps(
       step(
@@ -57,7 +57,7 @@ export function standUp(facts: Facts): readonly Block[] {
         ? [
             `Set up the pipeline, as described in \`rendered/pipelines/README.md\`.`,
             step(
-              "Run the pipeline. It creates networks and gateways first, then one site after the other. It tests the application at the end, because stores need the votes of all sites.",
+              "Run the pipeline. It creates networks and gateways first, then deploys one site at a time. It tests the application at the end, because stores need the votes of all sites.",
               runCommand(facts, "first-deploy", "all"),
             ),
           ]
@@ -65,7 +65,7 @@ export function standUp(facts: Facts): readonly Block[] {
       ...inAzure.map((name) => `${name}: deploy phase 2 of its VPN, now that the other gateways have addresses.`),
       delegation(facts),
       step("Check the result.", "holdfast status holdfast.yaml"),
-      "Test the failure of a site at a time of your choice, as described below. You can't rely on an untested failover.",
+      "Schedule a failover drill, as described below, so that you know failover works before you need it.",
     ),
   ];
 }
@@ -88,14 +88,14 @@ function vault({ fleet, hasPipeline }: Facts): readonly (Step | string)[] {
       return [
         ...vaultElsewhere(fleet),
         step(
-          `Fill the vault \`${fleet.access.secrets.vault ?? ""}\`. The script generates random values, and lists those that you have to provide.`,
+          `Populate the vault \`${fleet.access.secrets.vault ?? ""}\`. The script generates random values, and lists those that you have to provide.`,
           "rendered/access/_secrets/create-missing.sh",
         ),
       ];
     case "hashicorp-vault":
       return [
         step(
-          `Set up and fill the vault at ${fleet.access.secrets.vault ?? ""}. The script generates random values, and lists those that you have to provide.`,
+          `Set up and populate the vault at ${fleet.access.secrets.vault ?? ""}. The script generates random values, and lists those that you have to provide.`,
           "rendered/access/_secrets/set-up-vault.sh",
           "rendered/access/_secrets/create-missing.sh",
         ),
@@ -109,12 +109,12 @@ function vault({ fleet, hasPipeline }: Facts): readonly (Step | string)[] {
   }
 }
 
-/** Fills the registry. Must run before any step that pulls images. */
+/** Pushes images to the registry. Must run before any step that pulls images. */
 function registry({ fleet, hasPipeline }: Facts): readonly Step[] {
   const names = ownImages(fleet).map((image) => `\`${image}\``);
   return [
     step(
-      `Build and push your own images: ${joined(names)}. For those of holdfast and the sample, see \`images/README.md\` in holdfast's repository. Use your own build for the application's images${hasPipeline ? "; the pipeline doesn't build them" : ""}.`,
+      `Build and push your own images: ${joined(names)}. For holdfast's images and the sample's, see \`images/README.md\` in holdfast's repository. Build your application's images as usual${hasPipeline ? "; the pipeline doesn't build them" : ""}.`,
     ),
     ...(mirrorFiles(fleet).length === 0
       ? []
@@ -160,14 +160,14 @@ function vaultElsewhere(fleet: Fleet): readonly string[] {
   return [
     hub === undefined
       ? `The vault \`${fleet.access.secrets.vault ?? ""}\` must exist: holdfast doesn't create it.`
-      : `Create the fleet's vault on the Hub at ${hub.name}: sign in and deploy \`key-vault\`, as described in \`rendered/arm/${hub.name}/README.md\`. The rest of that page follows later.`,
+      : `Create the fleet's vault on the Hub at ${hub.name}: sign in and deploy \`key-vault\`, as described in \`rendered/arm/${hub.name}/README.md\`. You do the rest of that page in a later step.`,
   ];
 }
 
 function delegation({ fleet }: Facts): Step | string {
   const { zone, provider, azureTrafficManager } = fleet.traffic;
   if (provider === "azure-traffic-manager")
-    return `Delegate \`${zone}\` to the name servers that \`rendered/arm/_azure/README.md\` describes. Its host name is an alias of \`${azureTrafficManager?.relativeName ?? ""}.trafficmanager.net\`.`;
+    return `Delegate \`${zone}\` to the Azure DNS name servers, as described in \`rendered/arm/_azure/README.md\`. Its host name is an alias of \`${azureTrafficManager?.relativeName ?? ""}.trafficmanager.net\`.`;
   const servers = membersOf(fleet).flatMap(({ name, addresses }) =>
     addresses.dns === undefined ? [] : [`${name} (${addresses.dns.host})`],
   );

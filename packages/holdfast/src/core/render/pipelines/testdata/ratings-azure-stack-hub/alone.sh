@@ -13,7 +13,7 @@ need() {
   for tool in "$@"; do command -v "$tool" > /dev/null || refuse "$tool isn't installed"; done
 }
 need curl jq
-# Azure Pipelines passes the literal text for variables that aren't set.
+# Azure Pipelines passes an unset variable as the literal text $(NAME).
 given() { # given NAME...: requires these variables
   local name
   for name in "$@"; do

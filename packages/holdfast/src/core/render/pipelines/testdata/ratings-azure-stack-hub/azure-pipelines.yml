@@ -9,7 +9,7 @@ pr: none
 lockBehavior: sequential
 parameters:
   - name: mode
-    displayName: "Purpose of the run. redeploy rebuilds a lost site; the others change one cluster"
+    displayName: "What the run does. redeploy rebuilds a lost site; scale, upgrade and rotate modes change one cluster"
     type: string
     default: deploy
     values:
@@ -21,7 +21,7 @@ parameters:
       - upgrade-os-image
       - rotate-certs
   - name: site
-    displayName: "A site, or all"
+    displayName: "The site to run for, or all"
     type: string
     default: all
     values:

@@ -19,7 +19,7 @@ need() {
 }
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 need az
-# Azure Pipelines passes the literal text for variables that aren't set.
+# Azure Pipelines passes an unset variable as the literal text $(NAME).
 given() { # given NAME...: requires these variables
   local name
   for name in "$@"; do

@@ -29,8 +29,8 @@ pipeline {
     timeout(time: 3, unit: 'DAYS')
   }
   parameters {
-    choice(name: 'mode', choices: ['deploy', 'first-deploy', 'redeploy', 'scale', 'upgrade', 'upgrade-os-image', 'rotate-certs'], description: 'Purpose of the run. redeploy rebuilds a lost site; the others change one cluster')
-    choice(name: 'site', choices: ['all', 'denver', 'orlando', 'seattle'], description: 'A site, or all')
+    choice(name: 'mode', choices: ['deploy', 'first-deploy', 'redeploy', 'scale', 'upgrade', 'upgrade-os-image', 'rotate-certs'], description: 'What the run does. redeploy rebuilds a lost site; scale, upgrade and rotate modes change one cluster')
+    choice(name: 'site', choices: ['all', 'denver', 'orlando', 'seattle'], description: 'The site to run for, or all')
     choice(name: 'without', choices: ['none', 'denver', 'orlando', 'seattle'], description: 'A site that is down: its agents and its cluster are skipped')
   }
   stages {
@@ -338,7 +338,7 @@ pipeline {
         inAzure("rendered/access/_secrets/run-with.sh DEPLOYER_KUBECONFIG=seattle--deployer--kubeconfig -- rendered/pipelines/seattle/application.sh ${params.mode}")
       }
     }
-    stage('denver: databases that needed another site') {
+    stage('denver: databases that depend on another site') {
       agent { label 'denver-hub' }
       when { beforeAgent true; expression { params.mode in ['first-deploy'] && (params.site == 'denver' || params.without != 'denver' && (params.site == 'all')) } }
       options { timeout(time: 90, unit: 'MINUTES') }
@@ -349,7 +349,7 @@ pipeline {
         inAzure("rendered/access/_secrets/run-with.sh ADMIN_KUBECONFIG=denver--admin--kubeconfig -- rendered/pipelines/denver/databases.sh rest")
       }
     }
-    stage('orlando: databases that needed another site') {
+    stage('orlando: databases that depend on another site') {
       agent { label 'orlando-hub' }
       when { beforeAgent true; expression { params.mode in ['first-deploy'] && (params.site == 'orlando' || params.without != 'orlando' && (params.site == 'all')) } }
       options { timeout(time: 90, unit: 'MINUTES') }

@@ -19,9 +19,9 @@ $groups = @(
 )
 
 function Find-Group([string] $Name) {
-    # Quotes inside a filter's text are doubled.
+    # Escape quotes in the filter by doubling them.
     $found = @(Get-ADGroup -Filter "Name -eq '$($Name.Replace("'", "''"))'" -Properties Description)
-    if ($found.Count -gt 1) { throw "The directory has more than one group $Name." }
+    if ($found.Count -gt 1) { throw "The directory has more than one group named $Name." }
     if ($found.Count -eq 1) { return $found[0] }
 }
 
@@ -42,7 +42,7 @@ foreach ($group in $groups) {
 
 foreach ($group in $groups) {
     $parent = Find-Group $group.Name
-    if (-not $parent) { continue } # Only with -WhatIf.
+    if (-not $parent) { continue } # The group is only missing with -WhatIf.
     $members = @(Get-ADGroupMember -Identity $parent | ForEach-Object { $_.ObjectGUID })
     foreach ($name in $group.Includes) {
         $member = Find-Group $name

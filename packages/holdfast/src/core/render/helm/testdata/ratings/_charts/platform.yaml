@@ -15,7 +15,7 @@ charts:
       - portland
   - release: kube-prometheus-stack
     namespace: monitoring
-    what: "Metrics of nodes, containers and controllers, with alerts and dashboards, within the site"
+    what: "Site-local metrics, alerts and dashboards for nodes, containers and controllers"
     repository: https://prometheus-community.github.io/helm-charts
     chart: kube-prometheus-stack
     version: "77.11.1"
@@ -53,7 +53,7 @@ charts:
       - portland
   - release: cloudnative-pg
     namespace: cnpg-system
-    what: "Operator for PostgreSQL, for the files in databases/ instead of holdfast's own servers"
+    what: "PostgreSQL operator, needed if you use databases/ instead of holdfast's own servers"
     repository: https://cloudnative-pg.github.io/charts
     chart: cloudnative-pg
     version: "0.28.2"
@@ -66,7 +66,7 @@ charts:
       - portland
   - release: plugin-barman-cloud
     namespace: cnpg-system
-    what: "Plugin of CloudNativePG for backups to object storage; needs cert-manager"
+    what: "CloudNativePG plugin for backups to object storage; needs cert-manager"
     repository: https://cloudnative-pg.github.io/charts
     chart: plugin-barman-cloud
     version: "0.4.0"

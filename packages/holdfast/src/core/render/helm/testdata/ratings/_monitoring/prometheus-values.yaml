@@ -18,7 +18,7 @@ additionalPrometheusRulesMap:
               severity: warning
               fleet: ratings
             annotations:
-              summary: "This site can't tell whether another one is up. Check the connection between them"
+              summary: "This site can't determine whether another site is up. Check the connection between them"
           - alert: HoldfastProbesFail
             expr: "sum by (site) (increase(holdfast_probes_total{result=\"failed\"}[5m])) > 10"
             for: 5m
@@ -90,7 +90,7 @@ additionalPrometheusRulesMap:
               severity: warning
               fleet: ratings
             annotations:
-              summary: Changes of a store have not been archived for more than ten minutes
+              summary: "A store's changes haven't been archived for more than ten minutes"
           - alert: HoldfastBackupFailing
             expr: "max by (store, target) (holdfast_backup_failing) > 0"
             for: 30m
@@ -106,7 +106,7 @@ additionalPrometheusRulesMap:
               severity: warning
               fleet: ratings
             annotations:
-              summary: "A backup pod doesn't respond, so this site may take no backups"
+              summary: "A backup pod doesn't respond, so this site may not be taking backups"
           - alert: HoldfastRestoreOverdue
             expr: "time() - max by (store) (holdfast_backup_rehearsed_seconds) > 691200"
             for: 60m
@@ -130,4 +130,4 @@ additionalPrometheusRulesMap:
               severity: critical
               fleet: ratings
             annotations:
-              summary: "This site's controller provides no metrics. It may be down, and then this site has no vote and doesn't answer DNS queries"
+              summary: "This site's controller reports no metrics. If it is down, this site has no vote and doesn't answer DNS queries"

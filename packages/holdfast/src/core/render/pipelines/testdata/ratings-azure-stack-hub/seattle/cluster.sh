@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # cluster.sh deploy | first-deploy | redeploy | scale | upgrade | upgrade-os-image | rotate-certs
-# Manages this site's cluster. Uses the environment variables of the scripts in aks-engine/, and the content of two keys:
-# HOLDFAST_AGE_KEY decrypts the stored output, HOLDFAST_SSH_PRIVATE_KEY is for the nodes (rotate-certs).
-# redeploy: for a lost cluster. Moves its stored output aside, and builds a new one.
+# Manages this site's cluster. Takes the same environment variables as the scripts in aks-engine/, plus two that contain keys:
+# HOLDFAST_AGE_KEY decrypts the stored output, HOLDFAST_SSH_PRIVATE_KEY gives rotate-certs access to the nodes.
+# redeploy replaces a lost cluster: it moves the stored output aside, and builds a new cluster.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
 FLEET=ratings-hubs
@@ -72,7 +72,7 @@ if [ -z "$PUT" ]; then
   exit 0
 fi
 
-# Copy the administrator's login from the stored output to the vault. The subshell opens and closes the output.
+# Copy the administrator's login from the stored output to the vault. The output stays decrypted only until the subshell exits.
 (
   here="$root/aks-engine/$SITE"
   # shellcheck source=/dev/null

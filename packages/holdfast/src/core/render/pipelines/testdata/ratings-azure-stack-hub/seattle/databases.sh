@@ -2,7 +2,7 @@
 # databases.sh deploy | first-deploy | redeploy | scale | upgrade | upgrade-os-image | rotate-certs | rest | ready
 # Deploys the stores in HOLDFAST_OPERATED_STORES at this site as resources of their operators, and ignores others. You can run it again.
 # Shows the changes, applies them, and waits until each store is ready. Never recreates an existing store, and never moves its primary.
-# first-deploy skips stores that need a later site: run it again with rest for those. ready only waits for all stores.
+# Mode first-deploy skips stores that depend on a later site, and mode rest deploys those. Mode ready only waits for all stores.
 # Environment: ADMIN_KUBECONFIG, the content of the administrator's kubeconfig; HOLDFAST_OPERATED_STORES.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
@@ -10,7 +10,7 @@ SITE=seattle
 NAMESPACE=ratingsapp
 OWN_SELECTOR=app.kubernetes.io/managed-by=holdfast
 FILL_SECRETS=access/seattle/fill-secrets.sh
-# Each list has one entry for each store. An empty entry doesn't apply to that store.
+# Each list has one entry per store. An empty entry means that the setting doesn't apply to that store.
 STORES=(ratings-mongodb)
 RESOURCES=(perconaservermongodbs.psmdb.percona.com/ratings-mongodb)
 DEFINITIONS=('perconaservermongodbs.psmdb.percona.com certificates.cert-manager.io issuers.cert-manager.io')
@@ -60,12 +60,12 @@ use_kubeconfig() { # use_kubeconfig VARIABLE
 }
 use_kubeconfig ADMIN_KUBECONFIG
 FLEET_STORES=(ratings-mongodb)
-# Stores that are run by an operator with databases/ instead of holdfast's own servers: names separated by spaces. Default: none.
+# Space-separated names of the stores that an operator runs (from databases/) instead of holdfast. Default: none.
 operated_stores="${HOLDFAST_OPERATED_STORES:-}"
-# Azure Pipelines passes the literal text for variables that aren't set.
+# Azure Pipelines passes an unset variable as the literal text $(NAME).
 case "$operated_stores" in \$\(*) operated_stores="" ;; esac
 for each in $operated_stores; do
-  case " ${FLEET_STORES[*]} " in *" $each "*) ;; *) refuse "HOLDFAST_OPERATED_STORES contains $each, which isn't a store of this fleet. It has ${FLEET_STORES[*]}" ;; esac
+  case " ${FLEET_STORES[*]} " in *" $each "*) ;; *) refuse "HOLDFAST_OPERATED_STORES contains $each, which isn't a store of this fleet. Its stores are: ${FLEET_STORES[*]}" ;; esac
 done
 operated() { case " $operated_stores " in *" $1 "*) return 0 ;; esac; return 1; }
 
@@ -127,7 +127,7 @@ check_store() { # check_store INDEX: finds known problems before any change
   fi
 }
 
-deploy_store() { # deploy_store INDEX: certificates first, so that errors refer to them and not to servers that don't start
+deploy_store() { # deploy_store INDEX: applies certificates first, so that a certificate error isn't reported as a server that won't start
   local certificates
   read -r -a certificates <<< "${CERTIFICATES[$1]}"
   show "$root/databases/$SITE/${STORES[$1]}"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Phase 1: the virtual network and the VPN gateway, which takes up to 45 minutes the first time.
+# Phase 1: creates the virtual network and the VPN gateway. This takes up to 45 minutes the first time.
 # Environment: the variables in REQUIRED.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
@@ -26,7 +26,7 @@ trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM HUP
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
-# Azure Pipelines passes the literal text for variables that aren't set.
+# Azure Pipelines passes an unset variable as the literal text $(NAME).
 given() { # given NAME...: requires these variables
   local name
   for name in "$@"; do
@@ -72,5 +72,5 @@ az deployment group create --name 1-network --resource-group ratings-seattle-k8s
   --parameters 1-network.parameters.json "nodeRouteTableId=$ROUTE_TABLE_ID"
 [ "$HAS_GATEWAY" = yes ] || exit 0
 address="$(az deployment group show --name 1-network --resource-group "$RESOURCE_GROUP" --query properties.outputs.gatewayAddress.value --output tsv)"
-say "address of the gateway of $SITE: $address"
+say "gateway address of $SITE: $address"
 [ -z "$PUT" ] || printf '%s' "$address" | as_caller "$root/$PUT" "$REFERENCE"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Sets up this site's platform: namespaces, permissions, and cluster add-ons.
-# Environment: ADMIN_KUBECONFIG, the content of the administrator's kubeconfig; without a vault, DEPLOYER_KUBECONFIG_FILE, the file for the deployer's;
-# with add-ons, HOLDFAST_FLEET_FILE and HOLDFAST_PACKAGE, as in check.sh.
+# Environment: ADMIN_KUBECONFIG, the content of the administrator's kubeconfig; without a vault, DEPLOYER_KUBECONFIG_FILE, where to write the
+# deployer's kubeconfig; with add-ons, HOLDFAST_FLEET_FILE and HOLDFAST_PACKAGE, as in check.sh.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
 SITE=seattle

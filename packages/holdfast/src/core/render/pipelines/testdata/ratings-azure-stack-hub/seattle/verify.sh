@@ -48,12 +48,12 @@ if ! command -v holdfast > /dev/null; then
 fi
 apply=(holdfast apply "${HOLDFAST_FLEET_FILE:-holdfast.yaml}" --yes --no-secrets --site "$SITE" --context "$SITE=$(kubectl config current-context)" "${APPLY_OPTIONS[@]}")
 FLEET_STORES=(ratings-mongodb)
-# Stores that are run by an operator with databases/ instead of holdfast's own servers: names separated by spaces. Default: none.
+# Space-separated names of the stores that an operator runs (from databases/) instead of holdfast. Default: none.
 operated_stores="${HOLDFAST_OPERATED_STORES:-}"
-# Azure Pipelines passes the literal text for variables that aren't set.
+# Azure Pipelines passes an unset variable as the literal text $(NAME).
 case "$operated_stores" in \$\(*) operated_stores="" ;; esac
 for each in $operated_stores; do
-  case " ${FLEET_STORES[*]} " in *" $each "*) ;; *) refuse "HOLDFAST_OPERATED_STORES contains $each, which isn't a store of this fleet. It has ${FLEET_STORES[*]}" ;; esac
+  case " ${FLEET_STORES[*]} " in *" $each "*) ;; *) refuse "HOLDFAST_OPERATED_STORES contains $each, which isn't a store of this fleet. Its stores are: ${FLEET_STORES[*]}" ;; esac
 done
 operated() { case " $operated_stores " in *" $1 "*) return 0 ;; esac; return 1; }
 for store in "${OPERABLE_STORES[@]}"; do
@@ -68,7 +68,7 @@ warn() {
 }
 probe() { # probe SITE ADDRESS CONNECT-TO: connects like a user, but to this address, regardless of DNS
   curl --silent --show-error --fail --output /dev/null --max-time 10 ${CA_FILE:+--cacert "$CA_FILE"} --connect-to "$3" "$URL" ||
-    warn "$1 doesn't respond to users at $2. Continuing without it"
+    warn "$1 isn't serving users at $2. Continuing without it"
 }
 
 [ -z "$FILL_SECRETS" ] || "$root/$FILL_SECRETS"

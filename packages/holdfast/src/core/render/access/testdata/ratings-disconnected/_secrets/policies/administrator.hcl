@@ -1,4 +1,4 @@
-# Administrators, who store values. The pipeline can't change passwords.
+# Lets administrators manage all values, including passwords, which the pipeline can't change.
 path "secret/data/holdfast/ratings-enclave/*" {
   capabilities = ["create","read","update","patch","delete"]
 }

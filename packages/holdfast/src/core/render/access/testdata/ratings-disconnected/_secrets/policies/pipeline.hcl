@@ -1,4 +1,4 @@
-# The pipeline: reads what it deploys, and stores the logins that it creates.
+# Lets the pipeline read the fleet's secrets, and store the logins that it creates.
 path "secret/data/holdfast/ratings-enclave/*" {
   capabilities = ["read"]
 }

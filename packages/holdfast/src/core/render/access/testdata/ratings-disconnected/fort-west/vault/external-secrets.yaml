@@ -1,4 +1,4 @@
-# For the External Secrets Operator, instead of fill-secrets.sh: the cluster then applies changes in the vault automatically.
+# Apply this instead of running fill-secrets.sh if you use the External Secrets Operator. The cluster then syncs changes from the vault.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

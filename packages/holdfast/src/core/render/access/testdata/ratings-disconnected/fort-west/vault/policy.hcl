@@ -1,4 +1,4 @@
-# The cluster of fort-west: only the values of its own Secrets.
+# Lets the cluster at fort-west read only the values of its own Secrets.
 path "secret/data/holdfast/ratings-enclave/fort-west/registry-pull" {
   capabilities = ["read"]
 }

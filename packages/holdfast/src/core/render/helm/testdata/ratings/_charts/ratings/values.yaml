@@ -1,4 +1,4 @@
-# Same at every site. Differences are in <site>/values.yaml: helm upgrade --values <site>/values.yaml
+# These values apply at every site. Per-site overrides are in <site>/values.yaml: helm upgrade --values <site>/values.yaml
 host: www.ratings.example
 components:
   ratings-web:

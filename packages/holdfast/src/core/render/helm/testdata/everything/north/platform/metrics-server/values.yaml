@@ -1,5 +1,5 @@
-# CPU and memory of pods, for autoscaling.
-# Chart metrics-server 3.13.0 of https://kubernetes-sigs.github.io/metrics-server
+# Pod CPU and memory metrics, for autoscaling.
+# Chart metrics-server 3.13.0 from https://kubernetes-sigs.github.io/metrics-server
 imagePullSecrets:
   - name: registry-login
 image:

@@ -1,5 +1,5 @@
 # Reboots nodes one at a time after updates, in the site's maintenance window.
-# Chart kured 6.0.0 of https://kubereboot.github.io/charts
+# Chart kured 6.0.0 from https://kubereboot.github.io/charts
 image:
   repository: ratingscontoso.azurecr.io/kubereboot/kured
   tag: "1.22.1"

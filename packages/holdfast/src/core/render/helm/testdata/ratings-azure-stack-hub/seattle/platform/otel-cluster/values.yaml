@@ -1,5 +1,5 @@
-# Sends metrics of controllers and Kubernetes events to Azure Monitor, without personal data.
-# Chart opentelemetry-collector 0.147.1 of https://open-telemetry.github.io/opentelemetry-helm-charts
+# Sends controller metrics and Kubernetes events to Azure Monitor, without personal data.
+# Chart opentelemetry-collector 0.147.1 from https://open-telemetry.github.io/opentelemetry-helm-charts
 image:
   repository: ratingscontoso.azurecr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-contrib
   tag: "0.147.0"

@@ -1,5 +1,5 @@
-# Sends logs and metrics of nodes and containers to Azure Monitor, without personal data.
-# Chart opentelemetry-collector 0.147.1 of https://open-telemetry.github.io/opentelemetry-helm-charts
+# Sends node and container logs and metrics to Azure Monitor, without personal data.
+# Chart opentelemetry-collector 0.147.1 from https://open-telemetry.github.io/opentelemetry-helm-charts
 image:
   repository: ratingscontoso.azurecr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-contrib
   tag: "0.147.0"

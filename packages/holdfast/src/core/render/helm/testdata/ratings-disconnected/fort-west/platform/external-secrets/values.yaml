@@ -1,5 +1,5 @@
 # Creates Kubernetes Secrets from the vault.
-# Chart external-secrets 2.0.0 of https://charts.external-secrets.io
+# Chart external-secrets 2.0.0 from https://charts.external-secrets.io
 imagePullSecrets:
   - name: registry-pull
 image:

@@ -1,5 +1,5 @@
 # Certificates for the stores' servers.
-# Chart cert-manager v1.21.2 of oci://quay.io/jetstack/charts
+# Chart cert-manager v1.21.2 from oci://quay.io/jetstack/charts
 crds:
   enabled: true
   keep: true

@@ -91,7 +91,7 @@ data:
         },
         {
           "id": 3,
-          "title": "Duration of probes",
+          "title": "Probe duration",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -236,7 +236,7 @@ data:
         },
         {
           "id": 8,
-          "title": "CPU of the application, relative to its requests",
+          "title": "Application CPU usage, relative to requests",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -265,7 +265,7 @@ data:
         },
         {
           "id": 9,
-          "title": "Memory of the application",
+          "title": "Application memory usage",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",

@@ -1,5 +1,5 @@
-# Metrics of nodes, containers and controllers, with alerts and dashboards, within the site.
-# Chart kube-prometheus-stack 77.11.1 of https://prometheus-community.github.io/helm-charts
+# Site-local metrics, alerts and dashboards for nodes, containers and controllers.
+# Chart kube-prometheus-stack 77.11.1 from https://prometheus-community.github.io/helm-charts
 prometheusOperator:
   image:
     registry: quay.io

@@ -1,5 +1,5 @@
 # Ingress controller of the site.
-# Chart nginx-ingress 2.7.3 of oci://ghcr.io/nginx/charts
+# Chart nginx-ingress 2.7.3 from oci://ghcr.io/nginx/charts
 controller:
   image:
     repository: docker.io/nginx/nginx-ingress

@@ -1,5 +1,5 @@
-# Plugin of CloudNativePG for backups to object storage; needs cert-manager.
-# Chart plugin-barman-cloud 0.4.0 of https://cloudnative-pg.github.io/charts
+# CloudNativePG plugin for backups to object storage; needs cert-manager.
+# Chart plugin-barman-cloud 0.4.0 from https://cloudnative-pg.github.io/charts
 image:
   registry: ghcr.io
   repository: cloudnative-pg/plugin-barman-cloud

@@ -14,7 +14,7 @@ metadata:
     holdfast.dev/site: seattle
 data:
   members.js: |
-    // Rendered by holdfast. For mongosh: creates the replica set in set.json and its users, or updates them if needed.
+    // Rendered by holdfast. This mongosh script creates the replica set in set.json and its users, or updates them if needed.
     // Exit code 3: manual action is required, and the last line explains it.
 
     const WELL = ["PRIMARY", "SECONDARY", "ARBITER"];
@@ -26,7 +26,7 @@ data:
     const noAnswer = (answers) => "no response yet from " + answers.map(({ host, why }) => host + " (" + why + ")").join(", ");
     const among = (members, host) => members.find((member) => member.host === host);
 
-    /** answers: for each desired member, { host, well, set, why }; set is undefined if it belongs to none, why is the reason if it isn't healthy. */
+    /** answers has one { host, well, set, why } per desired member. set is undefined if the member isn't in a set; why says why it is unhealthy. */
     function begin(wanted, answers) {
       const strange = answers.find((answer) => answer.set !== undefined && answer.set !== wanted.set);
       if (strange !== undefined) return stop(strange.host + " belongs to the replica set " + strange.set + ", not to " + wanted.set);
@@ -50,13 +50,13 @@ data:
       );
     }
 
-    /** states: by host, as replSetGetStatus has them; answers as above. */
+    /** states maps each host to its state from replSetGetStatus. answers is the same as for begin(). */
     function nextChange(wanted, config, states, answers) {
       if (isSettled(wanted, config)) return { kind: "done" };
       const known = wanted.members.filter((member) => among(config.members, member.host) !== undefined);
       const unwell = known.filter((member) => !WELL.includes(states[member.host]));
       if (unwell.length > 0)
-        return wait("the replica set must be changed, but waits until all members are healthy: " +
+        return wait("waiting for all members to be healthy before reconfiguring the replica set: " +
           unwell.map((member) => member.host + " is " + (states[member.host] || "unknown")).join(", "));
       const turned = known.find((member) => among(config.members, member.host).arbiterOnly !== member.arbiterOnly);
       if (turned !== undefined)
@@ -181,7 +181,7 @@ data:
         return wait("created the replica set " + wanted.set + " with " + names(wanted.members));
       }
       if (beginning.kind !== "begun") return beginning;
-      // The set may contain members that are no longer desired: any of its members knows the others.
+      // The set may contain members that are no longer desired: the driver discovers them from any member.
       const inSet = answers.filter((answer) => answer.set === wanted.set && !among(wanted.members, answer.host).arbiterOnly);
       if (inSet.length === 0) return wait("no member of " + wanted.set + " with data responds yet");
       const set = address(inSet.map((answer) => answer.host), "replicaSet=" + wanted.set);

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: ratings-mongodb-members-d3e002f2
+  name: ratings-mongodb-members-32b08df5
   namespace: ratingsapp
   labels:
     app.kubernetes.io/component: database
