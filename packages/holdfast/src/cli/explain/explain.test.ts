@@ -8,7 +8,7 @@ describe("holdfast explain", () => {
   it("says of a rule what it asks, why, how to put it right, and which requirement it is (R99)", async () => {
     const { exitCode, out, err } = await runCaptured(["explain", "backup-elsewhere"]);
     expect([exitCode, err]).toEqual([0, ""]);
-    expect(out).toBe(`error[backup-elsewhere]
+    expect(out).toBe(`error[backup-elsewhere] (default severity; it can differ per finding)
 Every store has backups, and none is kept at the site where it was taken.
 
 Why
@@ -29,7 +29,7 @@ Pattern
   restore
   R99  Never store backup data on the Hub that holds the application data
 
-To accept it for a while
+To suppress it temporarily
   checks:
     suppress:
       - { rule: backup-elsewhere, reason: why this is acceptable, until: 2027-12-31 }
@@ -63,10 +63,19 @@ To accept it for a while
     expect(listed.map((topic) => topic.id)).toEqual(ids);
   });
 
+  it("shows a requirement with the rules that check it", async () => {
+    const { exitCode, out } = await runCaptured(["explain", "R15"]);
+    expect(exitCode).toBe(0);
+    expect(out).toMatch(/^requirement R15\nFor HA .*\n\nRules that check it\n/);
+    expect(out).toContain("\n  single-point-of-failure: No single failure");
+    expect((await runCaptured(["explain", "r2"])).out).toMatch(/No rule checks this.*docs\/pattern\.md#r2\n$/s);
+    expect((await runCaptured(["explain", "R999"])).exitCode).toBe(2);
+  });
+
   it("suggests the rule that was meant", async () => {
     const { exitCode, err, out } = await runCaptured(["explain", "backup-elsewere"]);
     expect([exitCode, out]).toEqual([2, ""]);
-    expect(err).toContain('there is no rule or error code "backup-elsewere"');
+    expect(err).toContain('there is no rule, error code or requirement "backup-elsewere"');
     expect(err).toContain('Did you mean "backup-elsewhere"?');
   });
 });

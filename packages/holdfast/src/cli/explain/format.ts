@@ -1,6 +1,6 @@
 import type { Colors } from "picocolors/types";
 import { wrapLine } from "../wrap.ts";
-import type { ClusterCheckTopic, RuleTopic, Topic } from "./topics.ts";
+import type { ClusterCheckTopic, RequirementTopic, RuleTopic, Topic } from "./topics.ts";
 
 export interface Style {
   readonly colors: Colors;
@@ -12,7 +12,8 @@ const WIDEST = 100;
 /** Narrower columns don't fit a sentence. */
 const ROOM = 40;
 
-export function formatTopic(topic: Topic, style: Style): string {
+export function formatTopic(topic: Topic | RequirementTopic, style: Style): string {
+  if (topic.kind === "requirement") return formatRequirement(topic, style);
   if (topic.kind === "rule") return formatRule(topic, style);
   if (topic.kind === "cluster-check") return formatHead(topic, style).join("\n");
   const { colors } = style;
@@ -27,7 +28,7 @@ function formatHead({ id, severity, asks, why }: RuleTopic | ClusterCheckTopic, 
   const { colors } = style;
   const paint = severity === "error" ? colors.red : severity === "warning" ? colors.yellow : colors.cyan;
   return [
-    paint(colors.bold(`${severity}[${id}]`)),
+    `${paint(colors.bold(`${severity}[${id}]`))} ${colors.dim("(default severity; it can differ per finding)")}`,
     ...wrap(asks, style),
     "",
     ...section("Why", wrap(why, style), style),
@@ -48,10 +49,22 @@ function formatRule(topic: RuleTopic, style: Style): string {
           style,
         )),
     ...section(
-      "To accept it for a while",
+      "To suppress it temporarily",
       lines(`checks:\n  suppress:\n    - { rule: ${id}, reason: why this is acceptable, until: 2027-12-31 }`),
       style,
     ),
+  ].join("\n");
+}
+
+function formatRequirement({ id, text, rules }: RequirementTopic, style: Style): string {
+  const checks = rules.flatMap((rule) => wrap(`${rule.id}: ${rule.asks}`, style));
+  return [
+    style.colors.bold(`requirement ${id}`),
+    ...wrap(text, style),
+    "",
+    ...(rules.length === 0 ? ["No rule checks this requirement.", ""] : section("Rules that check it", checks, style)),
+    `For its tests and documentation, see docs/pattern.md#${id.toLowerCase()}`,
+    "",
   ].join("\n");
 }
 
@@ -66,10 +79,10 @@ export function formatList(topics: readonly Topic[], { colors, columns }: Style)
   const of = (kind: Topic["kind"]) =>
     topics.filter((topic) => topic.kind === kind).flatMap((topic) => wrapLine(line(topic), columns, indent));
   return [
-    colors.bold("Rules: checked in the design by `holdfast check`"),
+    colors.bold("Design rules: checked by `holdfast check`"),
     ...of("rule"),
     "",
-    colors.bold("Cluster checks: made by `holdfast doctor`"),
+    colors.bold("Cluster checks: run by `holdfast doctor`"),
     ...of("cluster-check"),
     "",
     colors.bold("Error codes: why a command failed"),

@@ -2,12 +2,12 @@ import { HoldfastError } from "../../base/index.ts";
 import { suggest } from "../../core/spec/index.ts";
 import type { Register } from "../command.ts";
 import { formatOption } from "../format-option.ts";
-import { topics } from "./topics.ts";
+import { requirementTopic, topics } from "./topics.ts";
 import { formatList, formatTopic } from "./format.ts";
 
 export const register: Register = (command, terminal) => {
   command
-    .argument("[rule]", "ID of a rule or an error code, as printed in brackets by `holdfast check`")
+    .argument("[rule]", "rule or error code, as printed in brackets by `holdfast check`, or a requirement such as R15")
     .addOption(formatOption())
     .addHelpText("after", "\nWithout an argument, lists all rules and error codes.")
     .action((name: string | undefined, options: { format: "text" | "json" }) => {
@@ -17,7 +17,7 @@ export const register: Register = (command, terminal) => {
         terminal.out(text);
         return;
       }
-      const topic = topics.find((one) => one.id === name);
+      const topic = topics.find((one) => one.id === name) ?? requirementTopic(name);
       if (topic === undefined) throw unknown(name);
       terminal.out(options.format === "json" ? json(topic) : formatTopic(topic, { colors, columns }));
     });
@@ -33,7 +33,7 @@ function unknown(name: string): HoldfastError {
   return new HoldfastError([
     {
       code: "usage",
-      message: `there is no rule or error code "${shown}"`,
+      message: `there is no rule, error code or requirement "${shown}"`,
       hint: suggest(name.slice(0, 100), ids, "Rules") ?? "Run `holdfast explain` to list all.",
     },
   ]);

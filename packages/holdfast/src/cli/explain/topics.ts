@@ -27,6 +27,12 @@ export interface ProblemTopic {
   readonly remedy: string;
 }
 
+/** A requirement of the pattern, as cited by findings, and the rules that check it. */
+export interface RequirementTopic extends Pick<Requirement, "id" | "text"> {
+  readonly kind: "requirement";
+  readonly rules: readonly Pick<RuleText, "id" | "asks">[];
+}
+
 const texts = new Map(requirements.map(({ id, text }) => [id, text]));
 
 function ruleTopic({ id, severity, asks, why, example, requirements: ids }: RuleText): RuleTopic {
@@ -47,3 +53,11 @@ export const topics: readonly Topic[] = [
   ...clusterChecks.map(({ id, severity, asks, why }): Topic => ({ kind: "cluster-check", id, severity, asks, why })),
   ...Object.entries(problemCodes).map(([id, { meaning, remedy }]): Topic => ({ kind: "problem", id, meaning, remedy })),
 ];
+
+export function requirementTopic(name: string): RequirementTopic | undefined {
+  const id = name.toUpperCase();
+  const text = texts.get(id);
+  if (text === undefined) return undefined;
+  const rules = designRules.filter((rule) => rule.requirements.includes(id)).map(({ id, asks }) => ({ id, asks }));
+  return { kind: "requirement", id, text, rules };
+}
