@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { Option } from "commander";
 import { HoldfastError } from "../../base/index.ts";
 import { isInScope, renderFamilies, renderFiles } from "../../core/render/index.ts";
@@ -13,7 +14,7 @@ import { refuseUnsound } from "../refuse-unsound.ts";
 import { OutputFolder, isUpToDate } from "./output-folder.ts";
 import type { Changes } from "./output-folder.ts";
 import { refuseOverwriting } from "./refuse-overwriting.ts";
-import { report, reportDiff } from "./report.ts";
+import { nextSteps, report, reportDiff } from "./report.ts";
 import { unifiedDiff } from "./unified-diff.ts";
 import { writable } from "./writable.ts";
 
@@ -28,11 +29,12 @@ interface Options {
   readonly format: "text" | "json";
 }
 
+const DEFAULT_FILE = "holdfast.yaml";
+
 export const register: Register = (command, terminal) => {
   command
-    // Required, but optional for commander because it may be among the families: see filesAndFamilies.
-    .argument("[file]", "fleet file, YAML or JSON")
-    .usage("[options] <file>")
+    // Commander must not fill in the default, because the file may be among the families: see fileAndFamilies.
+    .argument("[file]", `fleet file, YAML or JSON (default: "${DEFAULT_FILE}")`)
     .option("--out <dir>", "output folder; contains a folder per family of artifacts")
     .addOption(
       new Option("--diff <dir>", "show what would change in this folder, without writing").conflicts(["out", "check"]),
@@ -72,6 +74,7 @@ export const register: Register = (command, terminal) => {
         if (refused) return;
         if (options.check === true && !isUpToDate(changes)) terminal.exitWith(1);
         report(changes, sites, shown, terminal);
+        if (format === "text" && options.check !== true) terminal.out(nextSteps(changes, file, folder));
       } else {
         const { diff, changes } = writable(folder, () => compare(fleet, scope, folder));
         if (!isUpToDate(changes)) terminal.exitWith(1);
@@ -80,20 +83,17 @@ export const register: Register = (command, terminal) => {
     });
 };
 
-const EXAMPLE = "For example: holdfast render holdfast.yaml --out rendered";
-
 const familyNames = renderFamilies.map(({ id }) => id);
 
 /** Handles `--only kubernetes holdfast.yaml`: commander adds the file to the values of --only. */
 function fileAndFamilies(argument: string | undefined, words: readonly string[] | undefined) {
   const odd = words?.filter((word) => !familyNames.includes(word)) ?? [];
-  const [file = argument, ...unknown] = argument === undefined ? odd : [argument, ...odd];
-  const [family] = unknown;
-  if (file !== undefined && family === undefined)
-    return { file, families: words?.filter((word) => familyNames.includes(word)) };
-  const hint = family === undefined ? EXAMPLE : suggest(family, familyNames, "Families");
-  const message =
-    family === undefined ? "missing required argument 'file'" : `there is no family "${family}" of artifacts`;
+  const file = argument ?? odd.find((word) => /[./]/.test(word) || existsSync(word));
+  const family = odd.find((word) => word !== file);
+  if (family === undefined)
+    return { file: file ?? DEFAULT_FILE, families: words?.filter((word) => familyNames.includes(word)) };
+  const hint = suggest(family, familyNames, "Families");
+  const message = `there is no family "${family}" of artifacts`;
   throw new HoldfastError([{ code: "usage", message, ...(hint !== undefined && { hint }) }]);
 }
 
@@ -104,7 +104,7 @@ function chosenFolder({ out, diff }: Options): string {
     {
       code: "usage",
       message: "the output folder is missing: use --out <dir> to write, or --diff <dir> to show what would change",
-      hint: EXAMPLE,
+      hint: "For example: holdfast render --out rendered",
     },
   ]);
 }

@@ -57,6 +57,10 @@ describe("holdfast render", () => {
     const { exitCode, out: text } = await render();
     expect(exitCode).toBe(0);
     expect(text).toMatch(/rendered; [1-9]\d+ added, 0 changed, 0 removed, 0 unchanged/);
+    expect(text.split("\nNext:\n")[1]).toBe(`  Review the files and commit them.
+  Read ${out}/runbook/RUNBOOK.md to set up and operate the fleet.
+  Deploy with \`holdfast apply ${fleetFile}\`, or let Argo CD or Flux apply ${out}/kubernetes/<site>.
+`);
     expect(readdirSync(out).sort()).toEqual([
       ".holdfast-render.json",
       "access",
@@ -287,9 +291,11 @@ describe("holdfast render", () => {
     expect(readdirSync(out).sort()).toEqual([".holdfast-render.json", "helm", "kubernetes"]);
     const unknown = await render("--only", "kuberntes");
     expect([unknown.exitCode, unknown.err]).toEqual([2, expect.stringContaining('Did you mean "kubernetes"?')]);
-    const missing = await holdfast("render", "--out", out, "--only", "kubernetes");
-    expect([missing.exitCode, missing.err]).toEqual([2, expect.stringContaining("missing required argument 'file'")]);
-    expect((await holdfast("render", "--help")).out).toContain("Usage: holdfast render [options] <file>");
+  });
+
+  it("reads holdfast.yaml by default, and doesn't mistake a misspelled family for the file", async () => {
+    expect((await holdfast("render", "--out", out, "--only", "kubernetes")).err).toContain("cannot read holdfast.yaml");
+    expect((await holdfast("render", "--out", out, "--only", "kuberntes")).err).toContain('Did you mean "kubernetes"?');
   });
 
   it("--diff against a folder that is not there shows all files as new; with --out it is refused", async () => {

@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import type { Colors } from "picocolors/types";
 import type { SiteName } from "../../core/spec/index.ts";
 import type { Terminal } from "../terminal.ts";
@@ -42,6 +43,21 @@ export function report(changes: Changes, sites: readonly SiteName[], options: Re
   const verb = check ? (isUpToDate(changes) ? "up to date" : "not up to date") : "rendered";
   terminal.out(`${lines}${options.out}: ${verb}; ${counts}\n`);
   if (!check) warnOfForeign(changes, terminal);
+}
+
+const RUNBOOK = "runbook/RUNBOOK.md";
+
+/** Returns what to do with the files that were written. Empty if nothing changed. */
+export function nextSteps({ added, changed, removed }: Changes, file: string, out: string): string {
+  const paths = [...added, ...changed, ...removed];
+  if (paths.length === 0) return "";
+  const deploy = `Deploy with \`holdfast apply ${file}\`, or let Argo CD or Flux apply ${join(out, "kubernetes")}/<site>.`;
+  const steps = [
+    "Review the files and commit them.",
+    ...(added.includes(RUNBOOK) ? [`Read ${join(out, RUNBOOK)} to set up and operate the fleet.`] : []),
+    ...(paths.some((path) => path.startsWith("kubernetes/")) ? [deploy] : []),
+  ];
+  return `\nNext:\n${steps.map((step) => `  ${step}\n`).join("")}`;
 }
 
 /** Prints the diff in Git's format, or as JSON with file names. */
