@@ -56,3 +56,16 @@ it("reports a target that a standby leaves to the primary, if the primary's site
     { healthy: false, text: "portland -> vault: BEHIND: no site reports that it archives to this target" },
   ]);
 });
+
+it.each([
+  [3, "compared all row counts"],
+  [1, "compared 1 of 3 row counts, because the backup recorded no others"],
+  [0, "skipped comparing row counts, because the backup recorded none"],
+])("says what a test restore skipped if it compared %i of 3 tables", (comparedTables, expected) => {
+  const at = "2026-12-18T12:00:00Z";
+  const rehearsal = { state: "passed", at, target: "vault", rows: 9, tables: 3, comparedTables, tookMs: 1500 } as const;
+  const sites = [{ place: place("seattle"), status: { site: "seattle", at, targets: [], rehearsal } }];
+  expect(formatBackups([{ store: "db", sites }], new Date(at))).toContain(
+    `read 9 rows of 3 tables in 2 s; ${expected}\n`,
+  );
+});

@@ -47,8 +47,15 @@ function behindText({ at }: BackupStatus, { archivedUntil, problem }: ArchiveSta
 function rehearsalLines({ site, rehearsal }: BackupStatus): readonly string[] {
   if (rehearsal === undefined) return [];
   const { state, at, rows = 0, tables = 0, comparedTables = 0, tookMs = 0, message = "" } = rehearsal;
-  const read = `read ${rows} rows of ${tables} tables and compared ${comparedTables} row counts in ${Math.ceil(tookMs / 1000)} s`;
+  const read = `read ${rows} rows of ${tables} tables in ${Math.ceil(tookMs / 1000)} s; ${comparisonText(comparedTables, tables)}`;
   return [`test restore at ${site}: ${state} ${time(at)}: ${state === "passed" ? read : message}`];
+}
+
+/** A backup has no row count for a table that was empty, took too long to count, or isn't in the application's database. */
+function comparisonText(compared: number, tables: number): string {
+  if (compared === 0) return "skipped comparing row counts, because the backup recorded none";
+  if (compared >= tables) return "compared all row counts";
+  return `compared ${compared} of ${tables} row counts, because the backup recorded no others`;
 }
 
 /** One block per archive: the times that can be restored, and current problems. */
