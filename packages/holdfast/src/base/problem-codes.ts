@@ -13,6 +13,10 @@ export const problemCodes = {
   },
   "file-unwritable": { meaning: "A file could not be written.", remedy: "Check the path and the permissions." },
   "document-empty": { meaning: "The fleet file is empty.", remedy: "Create one with `holdfast init`." },
+  "not-a-fleet-file": {
+    meaning: "The file is valid YAML or JSON, but describes something other than a fleet.",
+    remedy: "Check the path, or create a fleet file with `holdfast init`.",
+  },
   "document-too-complex": {
     meaning: "The file exceeds the limits for size, depth or aliases.",
     remedy:

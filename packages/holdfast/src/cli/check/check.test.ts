@@ -45,7 +45,7 @@ const shown: readonly { name: string; text: string }[] = [
     name: "a-secret",
     text: example("two-sites", ["API: http://ratings-api:3000", 'API: "http://bob:hunter2@ratings-api:3000"']),
   },
-  { name: "hostile-line", text: `apiVersion: "\\e[2J${"x".repeat(300)}"\nkind\u202e: \u001b[31mFleet\n` },
+  { name: "hostile-line", text: `apiVersion: "holdfast\\e[2J${"x".repeat(300)}"\nkind\u202e: \u001b[31mFleet\n` },
   {
     name: "findings",
     text: example(

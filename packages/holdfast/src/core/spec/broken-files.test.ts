@@ -502,6 +502,12 @@ describe("a broken fleet file", () => {
     ["# only a comment\n", "document-empty", "the file is empty"],
     ["- list\n", "wrong-type", "expected a map, found a list"],
     ["words\n", "wrong-type", "expected a map, found a string"],
+    [
+      "apiVersion: apps/v1\nkind: Deployment\nspec: {}\n",
+      "not-a-fleet-file",
+      "this isn't a fleet file: its kind is Deployment, not Fleet",
+    ],
+    ["services: { web: {} }\n", "not-a-fleet-file", "this isn't a fleet file: it has no `kind: Fleet`"],
   ])("says of %j how to begin", (text, code, message) => {
     const parsed = parseFleet(text, "holdfast.yaml");
     const [problem, ...rest] = parsed.ok ? [] : parsed.error;

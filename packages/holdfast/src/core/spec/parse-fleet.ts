@@ -5,6 +5,7 @@ import { checkConsistency } from "./consistency/index.ts";
 import type { SourceDocument } from "./document/index.ts";
 import { documentLimits, readDocument } from "./document/index.ts";
 import type { Fleet } from "./fleet.ts";
+import { notAFleetFile } from "./not-a-fleet-file.ts";
 import { checkReferences } from "./references.ts";
 import { findSecrets } from "./secrets.ts";
 import { fleetFile } from "./schema/fleet-file.ts";
@@ -27,6 +28,8 @@ export function parseFleetDocument(text: string, file: string): Result<ParsedFle
   const read = readDocument(text, file);
   if (!read.ok) return read;
   const document = read.value;
+  const unrelated = notAFleetFile(document);
+  if (unrelated !== undefined) return err([unrelated]);
 
   const translator = new IssueTranslator(document);
   const shape = fleetFile.safeParse(document.data, { error: translator.remember });
