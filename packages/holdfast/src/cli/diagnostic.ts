@@ -33,7 +33,11 @@ export function diagnosticJson(diagnostic: Diagnostic): object {
 
 /** `2 errors, 1 warning` */
 export function countSeverities(diagnostics: readonly Diagnostic[]): string {
-  const words = { error: ["error", "errors"], warning: ["warning", "warnings"], advice: ["advice", "advice"] } as const;
+  const words = {
+    error: ["error", "errors"],
+    warning: ["warning", "warnings"],
+    advice: ["piece of advice", "pieces of advice"],
+  } as const;
   const parts = Object.entries(words).flatMap(([severity, [one, many]]) => {
     const count = diagnostics.filter((diagnostic) => diagnostic.severity === severity).length;
     return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];

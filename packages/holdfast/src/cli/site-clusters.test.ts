@@ -105,10 +105,22 @@ it("refuses a context that two sites have, before any cluster is asked", async (
 
 it("says what is missing when no cluster is known", async () => {
   await expect(reached(example)).rejects.toThrow(
-    'clusters-unknown: no lab runs the fleet "ratings", and your kubeconfig has no context',
+    `clusters-unknown: found no clusters for the fleet "ratings" in ${example}: your kubeconfig has no context named like one of its sites (it has none), and no lab is running`,
   );
   await expect(reached(undefined)).rejects.toThrow("file-unreadable: cannot read holdfast.yaml");
   await expect(reached(example, { tacoma: "east" })).rejects.toThrow('site-unknown: the fleet has no site "tacoma"');
+});
+
+it("names the fleet and the file of a lab that runs another fleet", async () => {
+  await runLab("another");
+  await expect(reached(example)).rejects.toMatchObject({
+    problems: [
+      {
+        message: expect.stringContaining('the running lab has the fleet "another"') as string,
+        hint: `Set the contexts: --context seattle=NAME. To use the lab, pass its fleet file: ${example}`,
+      },
+    ],
+  });
 });
 
 it("lets the first of several files say what a context is, as kubectl does", async () => {

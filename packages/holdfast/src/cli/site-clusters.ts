@@ -39,7 +39,7 @@ export interface FleetPlaces {
 
 export type Contexts = Readonly<Record<string, string>>;
 
-const USUAL_FILE = "holdfast.yaml";
+const DEFAULT_FILE = "holdfast.yaml";
 
 export function contextOption(): Option {
   return new Option("--context <site=name>", "context of a site in your kubeconfig, if it isn't named like the site")
@@ -59,7 +59,7 @@ export async function findClusters(
   load: typeof loadFleet = loadFleet,
 ): Promise<FleetPlaces> {
   const lab = await runningLab(environment);
-  const { fleet, document } = await load(file ?? (await usualFile(lab)));
+  const { fleet, document } = await load(file ?? (await defaultFile(lab)));
   require(fleet);
   const members = membersOf(fleet);
   requireSites(fleet, Object.keys(contexts));
@@ -95,7 +95,7 @@ export async function findClusters(
       connect: ownCluster(() => connectKnown(context, known, environment), owner, siteOfCluster),
     };
   });
-  if (reachable === 0) throw clustersUnknown(fleet.name, members[0]?.name ?? "SITE", known);
+  if (reachable === 0) throw await clustersUnknown({ fleet, document }, known, lab);
   return { fleet, document, places, ...(inLab && { lab: inLab }) };
 }
 
@@ -174,8 +174,11 @@ async function runningLab(environment: NodeJS.ProcessEnv): Promise<LabStatus | u
   }
 }
 
-async function usualFile(lab: LabStatus | undefined): Promise<string> {
-  if (!lab || existsSync(USUAL_FILE)) return USUAL_FILE;
+async function defaultFile(lab: LabStatus | undefined): Promise<string> {
+  return !lab || existsSync(DEFAULT_FILE) ? DEFAULT_FILE : labFile(lab);
+}
+
+async function labFile(lab: LabStatus): Promise<string> {
   // Relative to the folder where the lab was started.
   const there = await readlink(`/proc/${lab.supervisor}/cwd`).catch(() => ".");
   return resolve(there, lab.file);
@@ -197,13 +200,20 @@ export function requireSites(fleet: Fleet, named: readonly string[]): void {
   throw new HoldfastError([{ code: "site-unknown", message, ...(hint !== undefined && { hint }) }]);
 }
 
-function clustersUnknown(fleet: string, site: string, known: readonly string[]): HoldfastError {
-  const contexts = known.length === 0 ? "it has none" : `it has ${known.join(", ")}`;
+async function clustersUnknown(
+  { fleet, document }: ParsedFleet,
+  known: readonly string[],
+  lab: LabStatus | undefined,
+): Promise<HoldfastError> {
+  const contexts = `your kubeconfig has no context named like one of its sites (it has ${known.join(", ") || "none"})`;
+  const labState = lab === undefined ? "no lab is running" : `the running lab has the fleet "${lab.fleet}"`;
+  const useLab =
+    lab === undefined || lab.fleet === fleet.name ? "" : ` To use the lab, pass its fleet file: ${await labFile(lab)}`;
   return new HoldfastError([
     {
       code: "clusters-unknown",
-      message: `no lab runs the fleet "${fleet}", and your kubeconfig has no context named like one of its sites (${contexts})`,
-      hint: `Set the contexts: --context ${site}=NAME.`,
+      message: `found no clusters for the fleet "${fleet.name}" in ${document.file}: ${contexts}, and ${labState}`,
+      hint: `Set the contexts: --context ${fleet.sites[0]?.name ?? "SITE"}=NAME.${useLab}`,
     },
   ]);
 }

@@ -49,7 +49,7 @@ const ready: LabStatus = {
       term: 1,
       phase: "serving",
       syncStandbys: ["portland"],
-      change: { kind: "begun", reason: "the first site of the fleet file", at: "2026-11-23T10:00:02.000Z" },
+      change: { kind: "begun", reason: "unchanged since the store was created", at: "2026-11-23T10:00:02.000Z" },
       durability: "replicated",
       reason: "",
       sites: [

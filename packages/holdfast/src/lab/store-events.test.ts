@@ -47,3 +47,10 @@ it("reports nothing about a store without reports", () => {
   expect(events.next([unknown])).toEqual([]);
   expect(events.next([store])).toEqual([]);
 });
+
+it("gives no reason for the first primary of a store", () => {
+  const events = new StoreEvents();
+  const change = { kind: "begun", reason: "unchanged since the store was created", at: "2026-11-23T10:00:02.000Z" };
+  events.next([{ ...store, term: 0 }]);
+  expect(events.next([{ ...store, change }])).toEqual(["ratings-db: seattle is primary in term 1"]);
+});

@@ -40,11 +40,12 @@ export class StoreEvents {
   }
 }
 
-function primaryNews({ name, primary = "nobody", term, phase, change }: StoreStatus): string {
+function primaryNews({ name, primary = "unknown", term, phase, change }: StoreStatus): string {
   if (phase === "electing") return `${name}: electing a new primary in term ${term ?? 0}, the last was ${primary}`;
-  const how = change
-    ? ` (${change.kind}${change.from === undefined ? "" : ` from ${change.from}`}: ${change.reason})`
-    : "";
+  const how =
+    change && change.kind !== "begun"
+      ? ` (${change.kind}${change.from === undefined ? "" : ` from ${change.from}`}: ${change.reason})`
+      : "";
   return `${name}: ${primary} is primary in term ${term ?? 0}${how}`;
 }
 

@@ -16,9 +16,9 @@ export class SimulatedProber implements Prober {
   async probe({ host, timeoutMs }: ProbeTarget, signal: AbortSignal): Promise<TimedSample> {
     switch (this.behaviours.get(host) ?? "refusing") {
       case "healthy":
-        return { ok: true, reason: "answered 200", latencyMs: 1 };
+        return { ok: true, reason: "HTTP 200", latencyMs: 1 };
       case "unhealthy":
-        return { ok: false, reason: "answered 503", latencyMs: 1 };
+        return { ok: false, reason: "HTTP 503", latencyMs: 1 };
       case "refusing":
         return { ok: false, reason: "ECONNREFUSED", latencyMs: 1 };
       case "hanging":

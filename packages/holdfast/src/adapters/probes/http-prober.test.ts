@@ -48,7 +48,7 @@ describe("a probe", () => {
       response.end("fine");
     });
     const probe = probing(port);
-    expect(await probe()).toMatchObject({ ok: true, reason: "answered 200" });
+    expect(await probe()).toMatchObject({ ok: true, reason: "HTTP 200" });
     expect((await probe()).latencyMs).toBeGreaterThan(0);
     expect(asked).toEqual(Array(2).fill("GET www.ratings.example/healthz"));
     expect(sockets).toHaveLength(1);
@@ -60,7 +60,7 @@ describe("a probe", () => {
       requests += 1;
       response.writeHead(status, { location: "/elsewhere" }).end();
     });
-    expect(await probing(port)()).toMatchObject({ ok: false, reason: `answered ${status}` });
+    expect(await probing(port)()).toMatchObject({ ok: false, reason: `HTTP ${status}` });
     expect(requests).toBe(1);
   });
 

@@ -41,7 +41,7 @@ async function probe(target: ProbeTarget, agent: http.Agent, signal: AbortSignal
   try {
     const first = await get(target, agent, give.signal);
     const outcome = first.kind === "stale" ? await get(target, false, give.signal) : first;
-    if (outcome.kind === "answered") return sample(outcome.status === 200, `answered ${outcome.status}`);
+    if (outcome.kind === "answered") return sample(outcome.status === 200, `HTTP ${outcome.status}`);
     if (give.signal.aborted)
       return sample(false, signal.aborted ? "stopped" : `no answer within ${target.timeoutMs} ms`);
     return sample(false, outcome.reason);

@@ -21,7 +21,7 @@ describe("holdfast init", () => {
     expect(exitCode).toBe(0);
     // What any fleet of two sites hangs on is said all the same.
     expect(out).not.toMatch(/^(?:error|warning)\[/m);
-    expect(out).toMatch(/: \d+ advice\n$/);
+    expect(out).toMatch(/: \d+ pieces? of advice\n$/);
   });
 
   it("does not write over a file", async () => {

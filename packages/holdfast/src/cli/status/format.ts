@@ -67,7 +67,7 @@ function storeBlock(store: StoreSummary, { c, width, now }: Style): readonly str
     ...(aloneSince === undefined
       ? []
       : [line("alone", c.yellow(`no standby since ${aloneSince}: new commits are on one site only`))]),
-    ...(switchover ? [line("switchover", `to ${switchover.to} is running: ${switchover.reason}`)] : []),
+    ...(switchover ? [line("switchover", `in progress, to ${switchover.to}: ${switchover.reason}`)] : []),
     ...(change ? [line("last change", changeText(change, now))] : []),
     ...(reason === "" ? [] : [line("problem", c.yellow(reason))]),
     ...store.sites.map((each) => line(each.site, placeText(each, store, c, now))),
@@ -112,8 +112,10 @@ function primaryText({ primary, term, phase, sites }: StoreSummary, c: Colors): 
 }
 
 function changeText({ kind, from, at, reason }: NonNullable<StoreSummary["change"]>, now: Date): string {
+  const when = `${ago(now.getTime() - Date.parse(at))} (${at})`;
+  if (kind === "begun") return `none since the store was created ${when}`;
   const origin = from === undefined ? "" : ` from ${from}`;
-  return `${kind}${origin} ${ago(now.getTime() - Date.parse(at))} (${at}): ${reason}`;
+  return `${kind}${origin} ${when}: ${reason}`;
 }
 
 function placeText(
@@ -173,16 +175,17 @@ function voterLines({ voters }: SiteSummary, { c, width }: Style): readonly stri
 }
 
 function siteLine(summary: SiteSummary, { c, width }: Style): string {
-  const { site, role, responds, problem, silence, verdicts, answers } = summary;
+  const { site, role, responds, problem, silence, verdicts, downReasons, answers } = summary;
   const name = `  ${c.dim(site.padEnd(width))}  `;
   if (silence) return `${name}${c.red(silenceText(silence))}; check its controller`;
   if (!responds) return `${name}${c.red("no report")}${c.dim(`: ${problem ?? ""}`)}`;
   const seen = Object.entries(verdicts).map(([other, state]) => {
     const paint = state === "up" ? c.green : state === "down" ? c.red : c.yellow;
-    return `${other} ${paint(state)}`;
+    const reason = downReasons?.[other];
+    return `${other} ${paint(state)}${reason ? c.dim(` (health probe: ${reason})`) : ""}`;
   });
   const resolved = Object.entries(answers).map(
-    ([host, addresses]) => `${host} is ${addresses.join(", ") || c.red("without an address")}`,
+    ([host, addresses]) => `${host} ${addresses.length === 0 ? c.red("has no address") : `is ${addresses.join(", ")}`}`,
   );
   return `${name}${[...(role === "witness" ? ["witness"] : []), `sees ${seen.join(", ") || "no site yet"}`, ...resolved].join("; ")}`;
 }

@@ -16,7 +16,7 @@ const leads: Partial<StoreStatus> = {
   syncStandbys: ["portland"],
   lag: { portland: 2048 },
   since: "2026-01-01T00:00:00.000Z",
-  change: { kind: "begun", reason: "the first site of the fleet file", at: "2026-01-01T00:00:00.000Z" },
+  change: { kind: "begun", reason: "unchanged since the store was created", at: "2026-01-01T00:00:00.000Z" },
 };
 const follows: Partial<StoreStatus> = {
   primary: "seattle",
@@ -68,7 +68,7 @@ describe("holdfast status", () => {
 
   it("shows a failover, a site that does not answer and one that is behind as in testdata", async () => {
     const change = { kind: "failover", from: "seattle", reason, at: "2026-01-01T00:04:57.000Z" } as const;
-    const verdicts = { seattle: { state: "down", reason: "", since: "" } } as const;
+    const verdicts = { seattle: { state: "down", reason: "HTTP 503", since: "" } } as const;
     const answers = { "www.ratings.example": [] };
     await places.says("seattle", { ...leads, role: "fenced", reason: "the register cannot be read: no majority" });
     const moved = { primary: "portland", term: 6, change, syncStandbys: [], lag: {}, reason: alone } as const;
@@ -162,9 +162,7 @@ describe("holdfast status", () => {
       const unknown = await runCaptured(["status", example]);
       expect([unknown.exitCode, unknown.err]).toEqual([
         2,
-        expect.stringContaining(
-          'error[clusters-unknown]: no lab runs the fleet "ratings", and your kubeconfig has no context',
-        ),
+        expect.stringContaining('error[clusters-unknown]: found no clusters for the fleet "ratings"'),
       ]);
       const misspelt = await runCaptured(["status", example, "--context", "tacoma=east"]);
       expect(misspelt.err).toContain('error[site-unknown]: the fleet has no site "tacoma"');

@@ -46,6 +46,8 @@ export interface SiteSummary {
   readonly silence?: Silence;
   /** This site's verdict on each site. */
   readonly verdicts: Readonly<Record<string, string>>;
+  /** For each site that it sees as down, the result of the probe that decided this. Absent if there is none. */
+  readonly downReasons?: Readonly<Record<string, string>>;
   /** Addresses in its DNS answers, by name. */
   readonly answers: Readonly<Record<string, readonly string[]>>;
   /** Its connections to the other voters. */
@@ -132,6 +134,7 @@ function summarizeReplicaSet({ name }: MongodbStore, answers: readonly SiteAnswe
 function summarizeSite({ place, status, lost, silence }: SiteAnswer): SiteSummary {
   // The last report of a silent controller doesn't describe the current state.
   const { verdicts = {}, answers = {}, voters = {} } = silence ? {} : (status ?? {});
+  const down = Object.entries(verdicts).filter(([, { state }]) => state === "down");
   return {
     site: place.name,
     role: place.role,
@@ -139,6 +142,7 @@ function summarizeSite({ place, status, lost, silence }: SiteAnswer): SiteSummar
     ...(lost && { problem: lost.reason }),
     ...(silence && { problem: `no controller has reported since ${silence.since}`, silence }),
     verdicts: Object.fromEntries(Object.entries(verdicts).map(([site, { state }]) => [site, state])),
+    ...(down.length > 0 && { downReasons: Object.fromEntries(down.map(([site, { reason }]) => [site, reason])) }),
     answers,
     voters,
   };

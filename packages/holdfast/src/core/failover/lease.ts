@@ -113,7 +113,7 @@ export function firstLease({ sites, requiresStandby }: LeasePolicy, at: string):
     established: false,
     ...(!requiresStandby && { aloneSince: at }),
     behindSince: Object.fromEntries(others.map((site) => [site, at])),
-    change: { kind: "begun", reason: "the first site of the fleet file", at },
+    change: { kind: "begun", reason: "unchanged since the store was created", at },
   };
 }
 

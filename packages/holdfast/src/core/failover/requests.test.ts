@@ -258,7 +258,7 @@ describe("a request that the lease mentions", () => {
     {
       when: "it was canceled",
       lease: serving(),
-      is: "failed: the switchover timed out. seattle is primary: the first site of the fleet file",
+      is: "failed: the switchover timed out. seattle is primary: unchanged since the store was created",
     },
     { when: "another election started", lease: electing(), is: "wait" },
     {

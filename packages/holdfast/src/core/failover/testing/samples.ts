@@ -38,7 +38,7 @@ export function serving(change: Partial<Lease> = {}): Lease {
     syncStandbys: [portland],
     joining: {},
     established: true,
-    change: { kind: "begun", reason: "the first site of the fleet file", at },
+    change: { kind: "begun", reason: "unchanged since the store was created", at },
     ...change,
   };
 }
