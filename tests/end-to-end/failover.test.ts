@@ -131,7 +131,7 @@ describe("two sites and a witness, under a steady stream of unique ratings", () 
     const unneeded = await lab.run("rebuild-register", "ratings-db", "--to", primary ?? "", "--accept-data-loss");
     expect(unneeded).toMatchObject({
       exitCode: 1,
-      stdout: expect.stringContaining("a majority of the voters still has its state"),
+      stdout: expect.stringContaining("a majority of the voters still have their state"),
     });
     const client = await UniqueRatings.start(lab.url, RATINGS_PER_SECOND);
     await client.untilNext();

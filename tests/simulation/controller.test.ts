@@ -132,7 +132,7 @@ describe("a store", () => {
     expect(await place.endpoint()).toBe("");
     expect(place.store()).toMatchObject({
       role: "unreachable",
-      reason: "the database agent doesn't respond: the agent does not answer",
+      reason: "the database agent doesn't respond: no response",
     });
     place.database.answering = true;
     await place.clock.advance(1000);

@@ -232,9 +232,9 @@ describe("renewing passwords and tokens", () => {
     spec.template.spec.containers[0]!.env = env;
     await fleet.start({ ...web, spec });
     const before = await secretsOf(fleet, "seattle");
-    await expect(fleet.clusters.rotate({})).rejects.toThrow(/takes the password .* but not the user name/);
+    await expect(fleet.clusters.rotate({})).rejects.toThrow(/reads the password .* but not the user name/);
     fleet.clusters.unreachable.add("portland");
-    await expect(fleet.clusters.rotate({})).rejects.toThrow(/portland can't take part/);
+    await expect(fleet.clusters.rotate({})).rejects.toThrow(/portland is unavailable/);
     expect(await secretsOf(fleet, "seattle")).toEqual(before);
   });
 });

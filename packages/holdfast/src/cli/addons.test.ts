@@ -49,7 +49,7 @@ it("names an add-on that still runs after it was taken off the list, with the co
     terminal.out(formatPlan(report, { details: false, outColors: terminal.outColors }));
     return Promise.resolve();
   });
-  expect(out).toContain(`${name} still runs the add-on metrics-server, which the fleet file no longer names.`);
+  expect(out).toContain(`${name} still runs the add-on metrics-server, which is no longer in the fleet file.`);
   expect(out).toMatch(
     /remove it: kubectl --context \S+ delete \S+ --all-namespaces --selector holdfast.dev\/addon=metrics-server/,
   );

@@ -55,7 +55,7 @@ const WORKLOADS = ["Deployment", "DaemonSet", "StatefulSet"].map((kind) => ({ ap
 const REMOVED_KINDS =
   "validatingwebhookconfigurations,mutatingwebhookconfigurations,apiservices,deployments,daemonsets,statefulsets,jobs,cronjobs,services,ingressclasses,poddisruptionbudgets,configmaps,serviceaccounts,roles,rolebindings,clusterroles,clusterrolebindings";
 
-/** Finds add-ons that holdfast installed and that the fleet file no longer names. Returns none if the user may not list the workloads of the whole cluster. */
+/** Finds add-ons that holdfast installed and that are no longer in the fleet file. Returns none if the user can't list workloads cluster-wide. */
 export async function findLeftAddons(
   { fleet, places }: Pick<FleetPlaces, "fleet" | "places">,
   { name, cluster }: Pick<TargetSite, "name" | "cluster">,
@@ -122,7 +122,7 @@ export async function missingAddonCertificates(
 
 type AddonCertificate = ObjectReference & { readonly namespace: string };
 
-/** Creates the missing certificates. No client should trust them. */
+/** Creates the missing certificates. They are self-signed, so no client should trust them. */
 export async function makeAddonCertificates(
   places: Pick<FleetPlaces, "fleet">,
   plans: readonly SitePlan[],

@@ -21,7 +21,7 @@ export interface Wish extends Pick<StoreRequest, "kind" | "to" | "reason" | "acc
   readonly timeoutMs: number;
 }
 
-/** What `--format json` prints. */
+/** Output of `--format json`. */
 export interface ChangeReport {
   readonly store: string;
   readonly kind: StoreRequest["kind"] | "rebuild-register";
@@ -32,15 +32,15 @@ export interface ChangeReport {
   readonly state: "done" | "refused" | "failed";
   readonly message: string;
   readonly loss?: StoreAnswer["loss"];
-  /** Time from acceptance until the new primary accepted writes: an upper limit for the interruption of writes. */
+  /** Time from acceptance until the new primary accepted writes: an upper bound on the write outage. */
   readonly tookMs?: number;
 }
 
 const LOOK_MS = 100;
-/** The database is promoted after the register has decided. */
+/** Time to wait for the promotion, which starts after the change is recorded in the register. */
 const PROMOTION_MS = 10_000;
 
-/** Sends a request to a site that responds, and follows it until it ends. `tell` prints a line of progress. */
+/** Sends a request to a site that responds, and follows it until it ends. `tell` prints a progress line. */
 export async function askForChange(
   { fleet, places }: FleetPlaces,
   wish: Wish,
@@ -149,7 +149,7 @@ async function follow(run: Run): Promise<End> {
       told = state;
       tell(message);
     }
-    // The site that accepted the request may fail meanwhile, so ask the others: each has the register.
+    // The site that accepted the request may fail meanwhile, so poll the others, too. Each has a copy of the register.
     if (looked.kind === "silent" && (await isDoneElsewhere(run)))
       return end("done", `${request.to} is primary, but ${asked.name} no longer responds`);
     if (performance.now() >= deadline) return late(run, looked, end);

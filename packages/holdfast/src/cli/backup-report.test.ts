@@ -35,7 +35,7 @@ it("shows from when to when a store can be restored, and since when an archive i
     can restore any time from 2026-12-16 02:00:30 UTC to 2026-12-17 01:00:00 UTC
     can restore any time from 2026-12-17 02:00:30 UTC to 2026-12-18 11:59:00 UTC
     BEHIND since 2026-12-18 11:59:00 UTC (60 s): the backup volume at portland has no space left
-  seattle -> vault: left to the primary's site
+  seattle -> vault: handled by the primary's site
   test restore at seattle: failed 2026-12-14 06:00:00 UTC: a part was changed
   portland: no report (no answer)
 `);

@@ -79,7 +79,7 @@ function siteLines(status: BackupStatus, now: Date): readonly string[] {
     ...(restored === undefined
       ? []
       : [
-          `  restored at ${site}: ${restored.state}${restored.toTime === undefined ? "" : `, data of ${time(restored.toTime)}`}${restored.message === undefined ? "" : `: ${restored.message}`}`,
+          `  restored at ${site}: ${restored.state}${restored.toTime === undefined ? "" : `, data as of ${time(restored.toTime)}`}${restored.message === undefined ? "" : `: ${restored.message}`}`,
         ]),
   ];
 }
@@ -89,7 +89,7 @@ function archiveLines(status: BackupStatus, archive: ArchiveStatus, now: Date): 
   const behind = behindText(status, archive, now);
   const newest = backups.at(-1);
   const head = `  ${status.site} -> ${target}`;
-  if (relieved === true) return [`${head}: left to the primary's site`];
+  if (relieved === true) return [`${head}: handled by the primary's site`];
   return [
     `${head}: ${backups.length} backup${backups.length === 1 ? "" : "s"}${newest === undefined ? "" : `, latest ${time(newest.endedAt)} (${bytes(newest.storedBytes)} for ${bytes(newest.databaseBytes)})`}`,
     ...earlier.map(

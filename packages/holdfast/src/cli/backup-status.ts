@@ -22,7 +22,7 @@ const TRIES = 10;
 /** A request expires if the backup program hasn't started it in this time, in case this command can't withdraw it. */
 const START_WITHIN_MS = 600_000;
 
-/** Returns the PostgreSQL store of that name if the fleet file plans its backups; otherwise throws. */
+/** Returns the PostgreSQL store of that name if it has backups configured; otherwise throws. */
 export function backedUpStore({ stores, backups }: Fleet, name: string): PostgresqlStore {
   const store = stores.find((each) => each.name === name);
   const known = stores.filter(({ engine }) => engine === "postgresql").map((each) => each.name);
@@ -164,7 +164,7 @@ async function put(place: Place, store: string, change: (stored: string, now: nu
       await withCluster(place, (cluster, signal) => cluster.replace({ ...configMap, data }, signal));
       return;
     } catch (error) {
-      // The program wrote its status at the same moment.
+      // The write conflicted with a status update from the backup program.
       const isConflict = error instanceof ClusterError && error.code === "conflict";
       if (!isConflict || tries >= TRIES) throw noneResponds([lostSite(place.name, error)]);
     }

@@ -23,7 +23,7 @@ export type Register = (command: Command, terminal: Terminal) => void;
 export interface CommandEntry {
   /** Also the name of the command's folder. */
   readonly name: string;
-  /** One line for `holdfast help`. */
+  /** One-line summary for `holdfast help`. */
   readonly summary: string;
   readonly load: () => Promise<{ readonly register: Register }>;
 }

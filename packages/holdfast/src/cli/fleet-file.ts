@@ -40,7 +40,7 @@ async function readText(file: string): Promise<string> {
       throw unreadable(
         file,
         "it is a folder",
-        `Name the file in it, for example ${file.replace(/\/$/, "")}/holdfast.yaml.`,
+        `Specify a file in it, for example ${file.replace(/\/$/, "")}/holdfast.yaml.`,
       );
     // Reading a pipe might block forever, and a device might never end.
     if (!status.isFile()) throw unreadable(file, "it isn't a regular file", "Save the output to a file, and use that.");
@@ -74,7 +74,7 @@ function tooLarge(file: string): HoldfastError {
   return unreadable(file, `it is larger than ${LARGEST_FILE_BYTES / 1e6} MB`);
 }
 
-/** Otherwise the YAML parser would print pages of errors. */
+/** Rejects binary files, for which the YAML parser would print pages of errors. */
 function decodeText(file: string, bytes: Uint8Array): string {
   const hint = "Use a YAML or JSON file in UTF-8.";
   if (bytes.includes(0)) throw unreadable(file, "it is a binary file (it contains zero bytes)", hint);

@@ -8,7 +8,7 @@ import type { SecretsSite, WrittenSecret } from "../site-secrets/index.ts";
 import { describeError } from "./ask-sites.ts";
 import type { FleetPlaces } from "./site-clusters.ts";
 
-/** Connects to every site of the fleet. A site that can't be reached has no cluster. Rejects if a context leads to a cluster of another fleet. */
+/** Connects to every site of the fleet. A site that can't be reached has no cluster. Rejects if a context points to a cluster of another fleet. */
 export async function connectSites(places: FleetPlaces["places"]): Promise<readonly SecretsSite[]> {
   return await Promise.all(
     places.map(async ({ name, fleet, connect }): Promise<SecretsSite> => {

@@ -9,7 +9,7 @@ import { RolloutConflict } from "../rollout/index.ts";
 export async function interruptible<T>(
   message: string,
   act: (signal: AbortSignal) => Promise<T>,
-  nextStep = "Run the same command again: it completes the work.",
+  nextStep = "Run the same command again to finish.",
 ): Promise<T> {
   const stop = new AbortController();
   // Dozens of requests listen to this signal.

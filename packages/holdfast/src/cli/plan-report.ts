@@ -8,7 +8,7 @@ import type { LostSite } from "./ask-sites.ts";
 import type { ObservedFleet } from "./target-sites.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** What `--format json` prints. */
+/** Output of `--format json`. */
 export interface PlanReport {
   readonly fleet: string;
   readonly sites: readonly {
@@ -19,7 +19,7 @@ export interface PlanReport {
     readonly changes: readonly ObjectChange[];
     readonly effects: readonly Effect[];
   }[];
-  /** Add-ons that keep running although the fleet file no longer names them. `apply` doesn't remove them. */
+  /** Add-ons that keep running although they were removed from the fleet file. `apply` doesn't remove them. */
   readonly leftAddons: readonly LeftAddon[];
 }
 
@@ -45,7 +45,7 @@ function stateOf(plan: SitePlan): "up-to-date" | "differs" | "unfinished" {
 }
 
 const MARKS = { create: "+", change: "~", replace: "±", delete: "-", refused: "✗" } as const;
-/** A first deployment creates dozens of objects at once. */
+/** Limits the list of new objects, because a first deployment creates dozens. */
 const CREATED_SHOWN = 5;
 
 export function formatPlan(
@@ -81,7 +81,7 @@ export function formatPlan(
   });
   const left = leftAddons.flatMap(({ site, addon, remove }) => [
     "",
-    `${c.yellow("!")} ${c.bold(site)} still runs the add-on ${addon}, which the fleet file no longer names.`,
+    `${c.yellow("!")} ${c.bold(site)} still runs the add-on ${addon}, which is no longer in the fleet file.`,
     `  If no other application uses it, remove it: ${remove}`,
   ]);
   return `${[...lines, ...left].join("\n")}\n`;

@@ -1,7 +1,7 @@
 import type { ChangeReport } from "./ask-for-change.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** Prints how a request ended, and sets the exit code. */
+/** Prints the result of a request, and sets the exit code. */
 export function printChange(report: ChangeReport, format: "text" | "json", terminal: Terminal): void {
   const { store, state, message, tookMs } = report;
   terminal.exitWith(state === "done" ? 0 : 1);

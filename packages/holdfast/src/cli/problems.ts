@@ -8,7 +8,7 @@ import { wrapLine } from "./wrap.ts";
 export type SourceReader = (file: string) => readonly string[] | undefined;
 
 const WIDEST_LINE = 160;
-/** Enough characters to recognise a secret that begins in the visible part. */
+/** Characters of a line to scan for secrets. Enough for a secret that starts in the visible part. */
 const LONGEST_LOOKED_AT = 4_000;
 
 /**

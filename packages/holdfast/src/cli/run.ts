@@ -20,7 +20,7 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
   }
 }
 
-/** Width of a help text that is written to a file. */
+/** Width of help text if the output isn't a terminal. */
 const HELP_COLUMNS = 80;
 
 async function buildProgram(argv: readonly string[], terminal: Terminal): Promise<Command> {

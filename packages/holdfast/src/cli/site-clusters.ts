@@ -112,7 +112,7 @@ export function findDeploymentTargets(
 const ANSWER_MS = 5_000;
 
 /**
- * Connects once, and checks until it succeeds that the cluster belongs to this site. `siteOfCluster` maps the ID of a cluster to the site that
+ * Connects once, and verifies that the cluster belongs to this site. A failed check is repeated on the next call. `siteOfCluster` maps the ID of a cluster to the site that
  * connected to it first.
  */
 function ownCluster(
@@ -148,7 +148,7 @@ async function clusterId(cluster: AdministeredCluster, signal: AbortSignal): Pro
 }
 
 function clusterShared(one: string, other: string, how: string): HoldfastError {
-  const message = `the contexts of ${one} and ${other} ${how}, but each site needs a cluster of its own`;
+  const message = `the contexts of ${one} and ${other} ${how}, but each site needs its own cluster`;
   return new HoldfastError([
     { code: "cluster-foreign", message, hint: `Choose another one: --context ${other}=NAME.` },
   ]);

@@ -96,11 +96,11 @@ export async function findTargets(
   throw noneResponds(unreachable);
 }
 
-/** These cron jobs would wait forever. */
+/** Rejects cron jobs that follow the primary of an operator-managed store, because they would never run. */
 function requireKnownPrimaries(fleet: Fleet, operated: readonly string[]): void {
   const store = cronJobStores(fleet).find((name) => operated.includes(name));
   if (store === undefined) return;
-  const message = `cron jobs run at the site of ${store}'s primary, but only its operator knows which site that is`;
+  const message = `cron jobs run at the site of ${store}'s primary, but holdfast can't find the primary of a store that an operator runs`;
   const hint = "Set the sites where they run: cronJobs[].sites.";
   throw new HoldfastError([{ code: "contradiction", message, hint }]);
 }
@@ -130,7 +130,7 @@ export async function newestRevisionElsewhere({ places }: FleetPlaces, names: re
 export interface ObservedFleet {
   readonly plans: readonly SitePlan[];
   readonly unreachable: readonly LostSite[];
-  /** Add-ons that keep running although the fleet file no longer names them. */
+  /** Add-ons that keep running although they were removed from the fleet file. */
   readonly leftAddons?: readonly LeftAddon[];
   /** Undefined if no migrations run, as in a rollback. */
   readonly migrations?: { readonly pending: readonly PendingMigration[]; readonly sites: readonly MigrationSite[] };
@@ -210,7 +210,7 @@ async function planMigrations(
   const { reachable } = names.length === 0 ? targets : await findTargets(found, [], { operated });
   const sites = reachable.filter(({ role }) => role === "site");
   const pending = await findPendingMigrations(sites, signal);
-  // Only the store's operator knows where its primary is.
+  // holdfast can't find the primary of an operator-managed store.
   const known = pending.map(({ store, ...migration }) =>
     store === undefined || operated.includes(store) ? migration : { ...migration, store },
   );
@@ -224,7 +224,7 @@ function announced({ component, job, namespace, store }: PendingMigration): Obje
   return { reference, action: "create", fields: [], restarts: false, reason };
 }
 
-/** Without this check, pods would wait until the timeout for programs and links that the lab doesn't have. */
+/** Fails early if the lab needs a restart. Otherwise pods would time out waiting for programs and links that the lab doesn't have. */
 function requireCurrentLab({ lab, document }: FleetPlaces): void {
   if (lab === undefined || lab.outdated.length === 0) return;
   const message = `restart the lab: ${lab.outdated.join(" and ")} changed in ${document.file}, which a running lab can't apply`;

@@ -51,7 +51,7 @@ export function processTerminal(): Terminal {
   };
 }
 
-/** Minimum width: names and paths don't fit into less. */
+/** Minimum width that still fits names and paths. */
 const COLUMNS_MIN = 60;
 
 /** COLUMNS (POSIX) overrides the terminal's width. The width is read each time, because a window can change. */

@@ -36,7 +36,7 @@ export async function findBase(source: ImageSource, platform: Platform, option: 
     {
       code: "image-not-found",
       message: `${source.name} has no image for ${platformName(platform)}${seen.length === 0 ? "" : `, only for ${[...new Set(seen)].join(", ")}`}`,
-      hint: `Choose others with --platform, or another base image with ${option}.`,
+      hint: `Choose other platforms with --platform, or another base image with ${option}.`,
     },
   ]);
 }

@@ -31,7 +31,7 @@ export async function saveImages(file: string, images: readonly NamedImage[]): P
     await rm(part, { force: true });
     if (error instanceof HoldfastError) throw error;
     const { code, message } = error as NodeJS.ErrnoException;
-    const hint = code === "ENOSPC" ? "The disk is full: free some space, or name a file on another disk." : undefined;
+    const hint = code === "ENOSPC" ? "The disk is full: free some space, or write to another disk." : undefined;
     throw new HoldfastError(
       [{ code: "file-unwritable", message: `cannot write ${file}: ${message}`, ...(hint !== undefined && { hint }) }],
       { cause: error },

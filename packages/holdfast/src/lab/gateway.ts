@@ -86,7 +86,7 @@ export class Gateway {
     return this.#lastAnswer;
   }
 
-  /** For `curl --header "Host: api.shop.example"`. A browser sends the address of this gateway instead. */
+  /** Selects the host name from the Host header, as in `curl --header "Host: api.shop.example"`. A browser sends this gateway's address instead. */
   #hostOf({ headers }: IncomingMessage): string {
     const named = headers.host?.replace(/:\d+$/, "").toLowerCase() ?? "";
     return this.#options.otherHosts.includes(named) ? named : this.#options.host;

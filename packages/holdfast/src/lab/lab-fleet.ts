@@ -10,7 +10,7 @@ import type { LabStatus } from "./status.ts";
 
 /**
  * Returns the fleet as seen from one site of the lab: public addresses are those of the sites, peering addresses are this site's ends of the links.
- * Everything else is the same as in the file, so a site doesn't notice that it runs in a lab.
+ * Everything else is the same as in the file, so sites need no lab-specific behavior.
  */
 export function fleetSeenFrom(fleet: Fleet, plan: NetworkPlan, viewer: SiteName): Fleet {
   const rewrite = <T extends Site | Witness>(member: T): T => ({

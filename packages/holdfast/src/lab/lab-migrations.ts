@@ -12,7 +12,7 @@ interface DeployedSite {
   readonly fleet: Fleet;
 }
 
-/** Runs the migrations of a new fleet: they need its databases, and its pods need the migrations. */
+/** Runs the migrations of a new fleet, after its databases have started and before the pods that depend on them. */
 export class LabMigrations {
   readonly #pending: readonly PendingMigration[];
   readonly #sites: readonly MigrationSite[];

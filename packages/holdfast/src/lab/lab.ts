@@ -62,7 +62,7 @@ const MEMORY_FRESH_MS = 2000;
 
 /**
  * Simulates the environment of a fleet on one machine. Starts each site as a process group, provides all connections between sites and the entry
- * point for users, and injects faults. The sites run the product itself.
+ * point for users, and injects faults. The sites run the production code.
  */
 export class Lab {
   readonly #options: LabOptions & Pick<LabStatus, "startedWith">;
@@ -270,7 +270,7 @@ export class Lab {
     };
   }
 
-  /** Adds values that take a moment to read: the current DNS answer, and memory of all processes. */
+  /** Adds values that are slow to read: the current DNS answer and the memory use of all processes. */
   async measure(): Promise<LabStatus> {
     await this.#gateway?.resolve();
     // Reading the memory of all processes takes CPU time, so frequent callers get a cached value.
@@ -346,7 +346,7 @@ export class Lab {
     return member;
   }
 
-  /** Stops everything and deletes the data. Can be called at any time, also twice. */
+  /** Stops everything and deletes the data. Safe to call at any time, and idempotent. */
   async down(): Promise<void> {
     this.#stop.abort();
     this.#user?.close();

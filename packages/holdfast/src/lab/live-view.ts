@@ -101,7 +101,6 @@ function primaryText({ primary, phase, syncStandbys, switchover, sites }: StoreS
   return c.bold(c.red(`no primary: reads only ${next}`));
 }
 
-/** Only the primary's site knows the reason. */
 function durabilityText({ durability, syncStandbys, reason }: StoreStatus, c: Colors): string {
   const because = reason === "" ? "" : `: ${reason}`;
   switch (durability) {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 export interface LogQuery {
   /** Folder of the site, as shown by `lab status`. */
   readonly folder: string;
-  /** Name of a pod, or the beginning of it; undefined for the site's own log. */
+  /** Pod name or name prefix; undefined for the site's own log. */
   readonly pod?: string;
   readonly tail?: number;
 }

@@ -31,7 +31,7 @@ export function publishedPort(port: number): number {
   return port < 1024 ? port + PUBLISHED_OFFSET : port;
 }
 
-/** Maximum number of sites in a lab is 19. Blocks of 20 keep two labs apart. */
+/** Each lab gets 20 address blocks, so that labs don't overlap. This limits a lab to 19 sites. */
 export const BLOCK_SIZE = 20;
 
 /** `base` is the second byte of the block before the first site's: 20 results in 127.21.0.0/16, 127.22.0.0/16, ... */

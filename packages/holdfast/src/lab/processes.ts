@@ -4,8 +4,8 @@ import { delimiter, join } from "node:path";
 import { killProcesses, processesBelow, sendSignal } from "@holdfast/pocket-cluster";
 
 /**
- * Sends a signal to every process of a site, which are those that run below its folder. Repeats until there is no new process, because a stopped
- * process can't fork.
+ * Sends a signal to every process whose working directory is below the site's folder. Repeats until it finds no new process, because a process may
+ * fork before the signal arrives.
  */
 export async function signalAll(folder: string, signal: "SIGSTOP" | "SIGCONT"): Promise<number> {
   const signalled = new Set<number>();

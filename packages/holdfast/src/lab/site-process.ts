@@ -15,7 +15,7 @@ export type SiteState = "starting" | "running" | "frozen" | "down";
 /** Long enough for a heavily overloaded machine. */
 const READY_TIMEOUT_MS = 60_000;
 
-/** Runs one site as a process group that can lose its power, freeze and start again. */
+/** Runs one site as a process group that can be killed, frozen and restarted. */
 export class SiteProcess {
   readonly name: string;
   readonly folder: string;

@@ -77,13 +77,13 @@ async function claimRoot(path: string): Promise<string> {
 async function requireOurs(root: string): Promise<void> {
   const entries = await readdir(root);
   const foreign = entries.find((name) => !OUR_ENTRIES.includes(name));
-  // A folder used by a lab has one of these two. A folder `lab` alone may belong to another program.
+  // A lab's folder contains one of these two. A subfolder named `lab` isn't proof, because another program may own it.
   if (foreign === undefined && (entries.length === 0 || entries.includes("cache") || entries.includes("lab.pid")))
     return;
   throw new HoldfastError([
     {
       code: "lab-folder-unwritable",
-      message: `the lab can't use the state folder ${root}: it contains ${foreign ?? "lab"}, which isn't from a lab`,
+      message: `the lab can't use the state folder ${root}: it contains ${foreign ?? "lab"}, which the lab didn't create`,
       hint: "Set HOLDFAST_LAB_DIR to an empty or new folder.",
     },
   ]);

@@ -1,4 +1,4 @@
-/** Counts the requests of the last seconds in buckets of one second, for the live view. */
+/** Counts recent requests in one-second buckets, for the live view. */
 export interface TrafficFigures {
   readonly requests: number;
   readonly failures: number;

@@ -69,7 +69,7 @@ async function applyWaves(
   { wait, ...run }: Run & { readonly wait: boolean },
 ): Promise<RolloutFailure[]> {
   const failures: RolloutFailure[] = [];
-  // After one object failed in all its attempts because the cluster is unreachable, the others are not tried.
+  // If one object exhausts its retries because the cluster is unreachable, skip the rest.
   let unreachable: string | undefined;
   for (const wave of waves) {
     await mapAtOnce(wave, async (manifest) => {
@@ -103,7 +103,7 @@ async function untilServed(
 async function isServed(cluster: DeploymentTarget, defined: string, signal: AbortSignal): Promise<boolean> {
   const [apiVersion = "", kind = ""] = defined.split(" ");
   try {
-    // The object doesn't exist. The error shows if the API server knows the kind.
+    // Request an object that doesn't exist. The error shows whether the API server serves the kind.
     await cluster.get({ apiVersion, kind, namespace: "default", name: "holdfast" }, signal);
     return true;
   } catch (error) {

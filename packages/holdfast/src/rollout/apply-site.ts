@@ -24,7 +24,7 @@ export interface ApplySiteOptions {
   /** How long a site must stay healthy before the next one is changed. */
   readonly soakMs: number;
   readonly revision: Omit<Revision, "digest" | "version">;
-  /** Reports a line of progress. */
+  /** Reports progress. */
   readonly tell: (text: string) => void;
 }
 

@@ -10,7 +10,7 @@ export function startDeadline(
   const over = new AbortController();
   const cleared = new AbortController();
   void clock.sleep(ms, AbortSignal.any([caller, cleared.signal])).then(() => {
-    if (!cleared.signal.aborted) over.abort(new ClusterError("timeout", `not done after ${Math.round(ms / 1000)} s`));
+    if (!cleared.signal.aborted) over.abort(new ClusterError("timeout", `timed out after ${Math.round(ms / 1000)} s`));
   });
   return { signal: over.signal, clear: () => cleared.abort() };
 }

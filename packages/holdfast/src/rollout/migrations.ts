@@ -106,7 +106,7 @@ async function runMigration(
     if (job.metadata.name === name ? isFailed(job) : !isRunning(job))
       await site.cluster.delete(referenceTo(job), signal);
     else if (job.metadata.name !== name && !(await hasEnded(site, job, options, until)))
-      return `an earlier migration of ${component} still runs at ${site.name}`;
+      return `an earlier migration of ${component} is still running at ${site.name}`;
   }
   const begun = earlier.find(({ job }) => job.metadata.name === name && !isFailed(job));
   const site = begun?.site ?? (await untilPrimary(migration, sites, options, until));
@@ -130,7 +130,7 @@ async function runMigration(
     : `the migration of ${component} at ${site.name} isn't complete yet; the next apply continues to wait for it`;
 }
 
-/** Creates the Job with what it needs: the network policies that let it reach its store. */
+/** Creates the Job, and the network policies that let it reach its store. */
 async function begin(
   { cluster, rendered }: MigrationSite,
   component: string,

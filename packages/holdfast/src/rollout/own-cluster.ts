@@ -17,7 +17,7 @@ export async function requireOwn(cluster: Cluster, { fleet, site }: Ownership, s
     {
       code: "cluster-foreign",
       message: `${site}: this cluster runs site ${itsSite} of the fleet ${itsFleet}, not site ${site} of ${fleet}`,
-      hint: `Name the right context with --context ${site}=NAME. To give this cluster to ${fleet}, first run \`holdfast delete --delete-data --site ${itsSite}\` with the fleet file of ${itsFleet}.`,
+      hint: `Select the right context with --context ${site}=NAME. To reuse this cluster for ${fleet}, first run \`holdfast delete --delete-data --site ${itsSite}\` with the fleet file of ${itsFleet}.`,
     },
   ]);
 }

@@ -24,7 +24,7 @@ const reference = {
   name: ROLLOUT_LEASE,
 };
 const RENEW_MS = 2_000;
-/** A rollout makes the API server busy, so a renewal may take a while. Two attempts fit into the duration. */
+/** A rollout makes the API server busy, so a renewal may take a while. The lease duration allows for two attempts. */
 const RENEW_TIMEOUT_MS = 5_000;
 const DURATION_MS = 15_000;
 

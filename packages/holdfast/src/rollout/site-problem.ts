@@ -34,7 +34,7 @@ function findReportedProblem(status: SiteStatus | undefined, fleet: Fleet, site:
   if (status === undefined) return "its controller hasn't reported a status yet";
   const verdict = status.verdicts[site];
   if (fleet.sites.some(({ name }) => name === site) && verdict?.state !== "up")
-    return `the application doesn't answer at its ingress: ${verdict?.reason ?? "not probed yet"}`;
+    return `the application fails the health probe at its ingress: ${verdict?.reason ?? "not probed yet"}`;
   const here = fleet.stores.filter((store) => store.engine === "postgresql" && store.sites.includes(site));
   for (const { name } of here) {
     const store = status.stores.find((each) => each.name === name);

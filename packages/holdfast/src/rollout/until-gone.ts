@@ -29,7 +29,7 @@ export async function untilGone(
     last = live;
     await clock.sleep(LOOK_MS, signal);
   }
-  // A timeout should be explained, but Ctrl+C shouldn't.
+  // Add the reason after a timeout, but not after Ctrl-C.
   if (signal.aborted && !(signal.reason instanceof ClusterError)) signal.throwIfAborted();
   throw new ClusterError("timeout", `${describeReference(reference)} ${describeTermination(last) ?? "still exists"}`);
 }

@@ -25,7 +25,7 @@ interface WaitOptions {
 const REPORT_MS = 5_000;
 
 /**
- * Watches the objects until all are ready, one has failed permanently, or the time is over. Returns the objects that aren't ready. After a failure it waits
+ * Watches the objects until all are ready, one has failed permanently, or the timeout expires. Returns the objects that aren't ready. After a failure it waits
  * a moment for the others, so that several failures are reported together.
  */
 export async function untilReady(
@@ -158,7 +158,7 @@ class ReadinessWatch {
     return this.#awaited.flatMap(({ reference, name }): RolloutFailure[] => {
       const state = this.#states.get(name);
       if (state?.kind === "ready") return [];
-      const reason = state?.reason ?? [...this.#problems.values()][0] ?? "its state is not known";
+      const reason = state?.reason ?? [...this.#problems.values()][0] ?? "its state is unknown";
       return [
         {
           reference,

@@ -16,7 +16,7 @@ export interface SiteWork {
   readonly site: TargetSite;
 }
 
-/** Work with a signal that aborts when the lock of this site is lost. The other sites continue. */
+/** Work to do at a site. Its signal aborts if that site's lock is lost. The other sites continue. */
 export type Locked<Work> = Work & { readonly lost: AbortSignal };
 
 /** A site that isn't changed, and why. `skipped`: it responds, but there is another reason. */

@@ -44,7 +44,7 @@ export class SimulatedDatabase implements DatabaseControl {
   }
 
   state(): Promise<DatabaseState> {
-    if (!this.answering) return Promise.reject(new Error("the agent does not answer"));
+    if (!this.answering) return Promise.reject(new Error("no response"));
     const { role, position, freeBytes } = this;
     const { term, revision = 0, syncStandbys } = this.#desired;
     return Promise.resolve({

@@ -93,7 +93,7 @@ export function explainDifference(holders: readonly Holder[], { contextOf }: Sur
         sites: [first.site, other.site],
         message: `${first.site} and ${other.site} have different values for ${differing.map(({ key }) => key).join(", ")} in the Secret ${namespace}/${name}`,
         hint: isRotating
-          ? "A rotation is under way or was interrupted. Run `holdfast rotate`: it completes the rotation."
+          ? "A rotation is in progress or was interrupted. Run `holdfast rotate` to complete it."
           : `Keep the Secret of the working site (for a database: the primary's), delete the other, and run this again. At ${other.site}: ${command(other.site)}`,
       },
     ];

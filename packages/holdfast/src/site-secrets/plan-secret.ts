@@ -9,7 +9,7 @@ import type { Holder, Known, SecretData, SecretNeed } from "./held-secret.ts";
 
 export interface SecretWrite {
   readonly site: SiteName;
-  /** Both fail after a concurrent write. The Secret is then read again. */
+  /** Either operation fails after a concurrent write, and the Secret is then read again. */
   readonly kind: "create" | "replace";
   readonly manifest: Manifest;
 }

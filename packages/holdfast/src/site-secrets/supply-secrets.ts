@@ -24,7 +24,7 @@ export interface SupplySecretsOptions {
   readonly given?: ValueSources["given"];
   /** A site's context in the user's kubeconfig, for the commands that messages suggest; default: its name. */
   readonly contextOf?: ValueSources["contextOf"];
-  /** Changes nothing. `written` names the Secrets that would be written. */
+  /** Changes nothing. `written` lists the Secrets that would be written. */
   readonly dryRun?: boolean;
 }
 

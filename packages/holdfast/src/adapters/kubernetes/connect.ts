@@ -78,6 +78,6 @@ export function connectInCluster(containerRoot: string = process.env["CONTAINER_
 
 function connect(load: () => KubeConfig): KubernetesCluster {
   const server = load().getCurrentCluster()?.server;
-  if (server === undefined) throw new ClusterError("invalid", "the kubeconfig's current context names no cluster");
+  if (server === undefined) throw new ClusterError("invalid", "the kubeconfig's current context has no cluster");
   return new KubernetesCluster(new ApiClient(server, load));
 }

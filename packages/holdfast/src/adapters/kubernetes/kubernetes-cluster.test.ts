@@ -317,9 +317,7 @@ describe("logging in", () => {
     await expect(connectKubeconfig("{ users: [{ token: hush-hush }\n")).rejects.toThrow(
       /^cannot read the kubeconfig: it is not a kubeconfig$/,
     );
-    await expect(connectKubeconfig('{"clusters": [], "users": [], "contexts": []}')).rejects.toThrow(
-      "names no cluster",
-    );
+    await expect(connectKubeconfig('{"clusters": [], "users": [], "contexts": []}')).rejects.toThrow("has no cluster");
   });
 
   it("takes the pod's own API server from its environment, and says what is missing", async () => {

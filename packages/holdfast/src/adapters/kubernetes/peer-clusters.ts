@@ -50,7 +50,7 @@ interface Login {
 const READ_AGAIN_MS = 1000;
 /** Reload interval for an unresponsive peer. It is usually just down, but its address or certificate may have changed. */
 const READ_AGAIN_WHILE_SILENT_MS = 5000;
-/** Errors that prove that the login works. */
+/** Errors that the server returns only after a successful login. */
 const ANSWERS: readonly ClusterErrorCode[] = ["conflict", "not-found", "invalid", "unknown-kind"];
 
 /** Client for one peer. It reloads its login transparently. */

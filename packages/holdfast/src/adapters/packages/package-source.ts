@@ -158,7 +158,7 @@ function renderedObjects(key: string, text: string): readonly Manifest[] {
 async function folderObjects(path: string, name: string): Promise<readonly Manifest[]> {
   const isFolder = (await orRefuse(name, () => stat(path))).isDirectory();
   const files = isFolder ? await manifestFiles(path, name, []) : [{ path, name }];
-  if (files.length === 0) throw new PackageError("folder", `${name} holds no .yaml, .yml or .json file`);
+  if (files.length === 0) throw new PackageError("folder", `${name} contains no .yaml, .yml or .json file`);
   const objects: Manifest[] = [];
   for (const file of files) {
     const text = await orRefuse(file.name, () => readFile(file.path, "utf8"));

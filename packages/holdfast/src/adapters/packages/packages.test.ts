@@ -199,7 +199,7 @@ describe("loadPackages", () => {
     const error: unknown = await loading.catch((reason: unknown) => reason);
     expect((error as HoldfastError).problems).toMatchObject([
       { code: "package-unusable", message: "x: cannot read absent: ENOENT", path: "application.packages[0].folder" },
-      { code: "package-unusable", message: "y: . holds no .yaml, .yml or .json file" },
+      { code: "package-unusable", message: "y: . contains no .yaml, .yml or .json file" },
     ]);
   });
 

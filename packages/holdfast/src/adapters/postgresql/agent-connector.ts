@@ -55,7 +55,7 @@ export function agentConnector({ timeoutMs: shortestMs = 1000 } = {}): DatabaseC
         throw NOT_TRUSTED.test(reason) ? Object.assign(failure, { code: "unauthorized" }) : failure;
       })
       .finally(limit.end);
-    // Halves after 70 responses.
+    // Shrink the timeout again. It halves every 70 responses.
     timeouts.set(name, Math.max(shortestMs, Math.floor(0.99 * timeoutMs)));
     if (status !== 200 && status !== 202) {
       const refusal = new Error(`${doing} was refused with ${status}${whyOf(text)}`);

@@ -17,7 +17,7 @@ interface Options {
   readonly order: number;
 }
 
-/** Maximum cut set size. Each further order takes ten times as long, and the result is too long to read. */
+/** Maximum cut set size. Each increase takes ten times as long, and larger results are too long to read. */
 const LARGEST_ORDER = 4;
 
 export const register: Register = (command, terminal) => {

@@ -75,7 +75,7 @@ function singlePoints(
   const [own, others] = [single.filter((id) => !distributed.has(id)), single.filter((id) => distributed.has(id))];
   const names = [
     ...own.map((id) => visible(labels.get(id) ?? id)),
-    ...others.map((id) => `${visible(labels.get(id) ?? id)} (has many instances at its provider)`),
+    ...others.map((id) => `${visible(labels.get(id) ?? id)} (redundant at its provider)`),
   ];
   const more = names.length - SINGLE_POINTS_MAX;
   return {

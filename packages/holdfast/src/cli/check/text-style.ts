@@ -2,6 +2,6 @@ import type { Colors } from "picocolors/types";
 
 export interface TextStyle {
   readonly colors: Colors;
-  /** Maximum width of a line, as far as words allow. */
+  /** Maximum line width. Words are never split, so a long word can exceed it. */
   readonly columns: number;
 }

@@ -24,7 +24,7 @@ const BETWEEN = "   ";
 const INDENT = "  ";
 
 /**
- * Prints rows below each other, indented by two; the first row is the header. If the table is wider than `columns`, cells are wrapped. If words are
+ * Formats a table, indented by two spaces; the first row is the header. If the table is wider than `columns`, cells are wrapped. If words are
  * too long for that, each row becomes a paragraph.
  */
 export function textTable(rows: readonly Row[], columns: number): string {

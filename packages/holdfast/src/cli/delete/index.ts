@@ -47,7 +47,7 @@ export const register: Register = (command, terminal) => {
 function describeLoss(fleet: string, sites: Targets["reachable"], withData: boolean): string {
   const names = sites.map((site) => site.name).join(", ");
   if (!withData)
-    return `This deletes ${fleet} at ${names}. Volumes and Secrets are kept: \`holdfast apply\` brings the data back.\n`;
+    return `This deletes ${fleet} at ${names}. Volumes and Secrets are kept, and the next \`holdfast apply\` reuses them.\n`;
   const lines = sites.map((site) => `  ${site.name}: ${dataNamespaces(site).join(", ")}\n`);
   return `This deletes ${fleet} at ${names}, INCLUDING ALL DATA. These namespaces are deleted with everything in them:\n${lines.join("")}`;
 }

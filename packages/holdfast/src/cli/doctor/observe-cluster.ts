@@ -15,7 +15,7 @@ export async function observeCluster(place: Place, signal: AbortSignal): Promise
   const member = membersOf(fleet).find(({ name }) => name === place.name);
   if (member === undefined) throw new Error(`${place.name} isn't a site or witness of the fleet`);
   const cluster = await place.connect();
-  // Runs first and alone: if the cluster doesn't respond, the other requests are skipped.
+  // Send this request first, so that the others are skipped if the cluster doesn't respond.
   const report = await cluster.report(signal);
   const manifests = renderSite(fleet, place.name);
   const [denied, objects] = await Promise.all([

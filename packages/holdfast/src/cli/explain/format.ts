@@ -9,7 +9,7 @@ export interface Style {
 
 /** Longer lines are hard to read, even on a wide terminal. */
 const WIDEST = 100;
-/** Narrower columns don't fit a sentence. */
+/** Minimum width of the description column. */
 const ROOM = 40;
 
 export function formatTopic(topic: Topic | RequirementTopic, style: Style): string {

@@ -22,7 +22,7 @@ export const register: Register = (command, terminal) => {
   });
   registerOrder(command, terminal, "kill", "cut the power of a site (SIGKILL to all its processes)", "<site>");
   registerOrder(command, terminal, "freeze", "freeze all processes of a site (SIGSTOP)", "<site>");
-  registerOrder(command, terminal, "thaw", "continue a frozen site", "<site>");
+  registerOrder(command, terminal, "thaw", "resume a frozen site", "<site>");
   registerOrder(command, terminal, "start", "start a killed site again, with its data", "<site>");
   registerOrder(
     command,
@@ -43,7 +43,7 @@ export const register: Register = (command, terminal) => {
     });
   subcommand(command, "logs", "print the logs of a site or a pod")
     .argument("<site>")
-    .argument("[pod]", "pod name, or the beginning of it")
+    .argument("[pod]", "pod name or name prefix")
     .option("-f, --follow", "print new lines as they arrive")
     .option("--tail <lines>", "print only the last lines", parseCount)
     .action((site: string, pod: string | undefined, options: Format & { follow?: boolean; tail?: number }) =>
@@ -71,7 +71,7 @@ function registerUp(command: Command, terminal: Terminal): void {
   subcommand(command, "up", "start all sites of a fleet file, the witness, and the network between them")
     .argument("[file]", "fleet file", "holdfast.yaml")
     .option("-d, --detach", "return when the lab is ready, and leave it running")
-    .option("-p, --port <port>", "port on 127.0.0.1 where the application is reached", parsePort, 8080)
+    .option("-p, --port <port>", "port on 127.0.0.1 that serves the application", parsePort, 8080)
     .option("--empty", "start only the clusters and the network, to deploy with `holdfast apply`")
     .addOption(new Option("--supervise", "run as the supervisor of a detached lab").hideHelp())
     .action(async (file: string, options: UpOptions & { detach?: boolean; supervise?: boolean }) => {

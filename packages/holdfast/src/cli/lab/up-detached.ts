@@ -12,7 +12,7 @@ import { emptySummary, readySummary } from "./status.ts";
 import type { SupervisorMessage } from "./supervise.ts";
 import type { UpOptions } from "./up-options.ts";
 
-/** Starts the supervisor in a session of its own, shows its progress, and returns when the lab is ready. */
+/** Starts the supervisor in its own session, shows its progress, and returns when the lab is ready. */
 export async function upDetached(file: string, options: UpOptions, terminal: Terminal): Promise<void> {
   const logFile = join(tmpdir(), `holdfast-supervisor-${process.getuid?.() ?? 0}.log`);
   // Deletes the old file first: another user may have put a file or link of this name into the shared folder.

@@ -79,7 +79,7 @@ export async function rebuild(
   switch (outcome.kind) {
     case "intact":
       return refused(
-        "a majority of the voters still has its state. Use `holdfast switchover`, or `holdfast failover --accept-data-loss`",
+        "a majority of the voters still have their state. Use `holdfast switchover`, or `holdfast failover --accept-data-loss`",
       );
     case "silent":
       return refused(

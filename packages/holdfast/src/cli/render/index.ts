@@ -52,7 +52,7 @@ export const register: Register = (command, terminal) => {
     .addOption(formatOption())
     .addHelpText(
       "after",
-      "\nExit code: 0 rendered or up to date, 1 not up to date or files from elsewhere (--check, --diff), or refused because of errors in the\ndesign or manual edits, 2 error.",
+      "\nExit code: 0 rendered or up to date, 1 not up to date or unmanaged files found (--check, --diff), or refused because of errors in the\ndesign or manual edits, 2 error.",
     )
     .action(async (argument: string | undefined, options: Options) => {
       const { file, families } = fileAndFamilies(argument, options.only);

@@ -19,7 +19,7 @@ export function readRecord(folder: string, { force }: { readonly force: boolean 
   const text = readIfThere(join(folder, RECORD));
   if (text === undefined) return undefined;
   const record = parseRecord(text);
-  // The record decides what is deleted, so a manipulated path must not lead out of the folder.
+  // The record decides what is deleted, so reject paths that point outside the folder.
   if (record && [...record.keys()].every((path) => /^[^/]/.test(path) && !path.split("/").includes("..")))
     return record;
   if (force) return undefined;

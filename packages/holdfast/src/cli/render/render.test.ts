@@ -182,7 +182,7 @@ describe("holdfast render", () => {
     const checked = await render("--check");
     expect(checked.exitCode).toBe(1);
     for (const path of evil) expect(checked.out).toContain(`  ? ${path} (not written by holdfast)\n`);
-    expect(checked.out).toMatch(/: not up to date; 0 added, 0 changed, 0 removed, \d+ unchanged, 2 from elsewhere\n$/);
+    expect(checked.out).toMatch(/: not up to date; 0 added, 0 changed, 0 removed, \d+ unchanged, 2 unmanaged\n$/);
     const diff = await holdfast("render", fleetFile, "--diff", out);
     expect([diff.exitCode, diff.out]).toEqual([1, ""]);
     expect(diff.err).toContain(`? ${evil[0] ?? ""} (not written by holdfast)`);

@@ -38,7 +38,7 @@ export function report(changes: Changes, sites: readonly SiteName[], options: Re
     ...removed.map((path) => red(`- ${byHand(path)}`)),
     ...(check ? oddities(changes, terminal.outColors) : []),
   ]);
-  const foreign = changes.foreign.length === 0 ? "" : `, ${changes.foreign.length} from elsewhere`;
+  const foreign = changes.foreign.length === 0 ? "" : `, ${changes.foreign.length} unmanaged`;
   const counts = `${added.length} added, ${changed.length} changed, ${removed.length} removed, ${unchanged} unchanged${foreign}`;
   const verb = check ? (isUpToDate(changes) ? "up to date" : "not up to date") : "rendered";
   terminal.out(`${lines}${options.out}: ${verb}; ${counts}\n`);
@@ -79,7 +79,7 @@ function oddities({ foreign, unrecorded }: Changes, { yellow, red }: Colors): st
   ];
 }
 
-/** Such files are kept, because they may be a user's work. But a pipeline would deploy them, so `--check` and `--diff` report them as errors. */
+/** Warns about unmanaged files. They may be a user's work, so they are kept. But a pipeline would deploy them, so `--check` and `--diff` fail. */
 function warnOfForeign({ foreign }: Changes, terminal: Terminal): void {
   if (foreign.length === 0) return;
   const { yellow, bold } = terminal.errColors;

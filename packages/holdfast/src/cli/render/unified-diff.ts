@@ -44,7 +44,7 @@ function hunksOf(before: string, after: string): readonly string[] {
   ]);
 }
 
-/** A range without lines names the line before it: https://www.gnu.org/software/diffutils/manual/html_node/Detailed-Unified.html */
+/** An empty range refers to the line before it: https://www.gnu.org/software/diffutils/manual/html_node/Detailed-Unified.html */
 function range(start: number, lines: number): string {
   return `${lines === 0 ? start - 1 : start},${lines}`;
 }

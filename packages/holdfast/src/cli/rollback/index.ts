@@ -21,7 +21,7 @@ export const register: Register = (command, terminal) => {
     const found = await findDeploymentTargets(namedFile(argument, options), options.context);
     const { reachable, unreachable } = await findTargets(found, options.site);
     const { number, source, sites, newer } = await earlierSites(reachable, options.to);
-    for (const site of newer) terminal.err(`${site} has no revision as old as ${number}, so it isn't changed.\n`);
+    for (const site of newer) terminal.err(`${site} has no revision ${number} or earlier, so it isn't changed.\n`);
     const observed = await planTargets({ reachable: sites, unreachable });
     const note = `rollback to revision ${number}`;
     // Secrets aren't part of a revision.

@@ -141,7 +141,7 @@ function natural(text: string): number {
 function positive(text: string): number {
   const number = natural(text);
   if (number > 0) return number;
-  throw new InvalidArgumentError("Expected a whole number from 1.");
+  throw new InvalidArgumentError("Expected a whole number of at least 1.");
 }
 
 function jobsMax(): number {

@@ -67,7 +67,7 @@ export class Summary {
       .sort(([, a], [, b]) => distribution(b).p90Ms - distribution(a).p90Ms)
       .map(([kind, all]) => row(kind, distribution(all)));
     return [
-      `${this.#runs} simulated runs, ${perSecond} a second`,
+      `${this.#runs} simulated runs, ${perSecond} per second`,
       "",
       `${"time without a writable primary (ms)".padEnd(34)}${HEAD.map((word) => word.padStart(8)).join("")}`,
       row("longest in each run", distribution(this.#longest)),

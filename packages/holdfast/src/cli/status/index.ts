@@ -54,7 +54,7 @@ export async function readStatus(
   return format === "json" ? `${JSON.stringify(summary, undefined, 2)}\n` : formatSummary(summary, terminal, now());
 }
 
-/** Redraws the output on a terminal. Elsewhere prints one after the other, or one JSON object per line. */
+/** Redraws the output on a terminal. Otherwise appends each update, with one line per update for JSON. */
 async function watchStatus(found: FleetPlaces, format: Options["format"], terminal: Terminal): Promise<void> {
   const stop = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(signal, () => stop.abort());

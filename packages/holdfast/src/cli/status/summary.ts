@@ -4,7 +4,7 @@ import { placedMongodbMembers } from "../../core/spec/index.ts";
 import type { Fleet, MongodbStore, PostgresqlStore } from "../../core/spec/index.ts";
 import type { Silence, SiteAnswer } from "../ask-sites.ts";
 
-/** What `holdfast status --format json` prints. */
+/** Output of `holdfast status --format json`. */
 export interface FleetSummary {
   readonly fleet: string;
   readonly sites: readonly SiteSummary[];

@@ -26,7 +26,7 @@ export function yamlBlocks(markdown: string): readonly string[] {
     .flatMap(([, , , text = ""]) => text.split(/^---\n/m));
 }
 
-/** In a console's transcript only lines with a prompt are commands. */
+/** Extracts the commands of a code block. In a console transcript, only lines with a prompt count. */
 function commandsOf(text: string, hasPrompts: boolean): readonly string[] {
   return text
     .split("\n")

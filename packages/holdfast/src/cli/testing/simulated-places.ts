@@ -61,7 +61,7 @@ export class SimulatedPlaces implements FleetPlaces {
         await cluster.apply({ apiVersion: "v1", kind: "Namespace", metadata: { name } });
   }
 
-  /** The site's controller writes its status. */
+  /** Writes a status as the site's controller would. */
   async says(site: string, store?: Partial<StoreStatus>, change: Partial<SiteStatus> = {}): Promise<void> {
     const standby = { name: "ratings-db", role: "standby", syncStandbys: [], lag: {}, reason: "" } as const;
     const verdict = (state: "up" | "down") => ({ state, reason: "", since: "2026-01-01T00:00:00.000Z" });
@@ -76,7 +76,7 @@ export class SimulatedPlaces implements FleetPlaces {
     await this.#apply(site, statusConfigMap, statusKey, status);
   }
 
-  /** The site's backup program writes its status. */
+  /** Writes a status as the site's backup program would. */
   async backsUp(site: string, status: Partial<BackupStatus>): Promise<void> {
     await this.cluster(site).apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: "ratings" } });
     const configMap = { namespace: "ratings", name: "ratings-db-backups" };

@@ -7,7 +7,7 @@ export function connectionProblem(host: string, error: unknown): Problem {
     return {
       code: "registry-untrusted",
       message: `the certificate of ${host} isn't trusted: ${message}`,
-      hint: "If your organisation has its own CA, name its certificate: export NODE_EXTRA_CA_CERTS=/path/to/ca.crt",
+      hint: "If your organisation has its own CA, specify its certificate: export NODE_EXTRA_CA_CERTS=/path/to/ca.crt",
     };
   if (code === "EPROTO" || code.startsWith("ERR_SSL"))
     return {
@@ -61,7 +61,7 @@ export function refusalProblem({ host, action, status, body }: Refusal): Problem
     return {
       code: "registry-login",
       message: answer,
-      hint: `Log in with an account that may do this: docker login ${host} (or az acr login, aws ecr get-login-password).`,
+      hint: `Log in with an account that has this permission: docker login ${host} (or az acr login, aws ecr get-login-password).`,
     };
   if (status === 404)
     return {

@@ -22,7 +22,7 @@ export function parseReference(text: string): Reference {
     throw new HoldfastError([
       {
         code: "usage",
-        message: `"${text}" isn't the name of an image`,
+        message: `"${text}" isn't a valid image name`,
         hint: "For example: registry.example.com/team/node:24-bookworm-slim",
       },
     ]);

@@ -31,7 +31,7 @@ export interface CheckerOptions {
 export class InvariantChecker implements DatabaseWatcher {
   readonly outages = new OutageCounter(OUTAGE_MS);
   readonly #writes = new AcknowledgedWrites();
-  /** Acknowledged writes that a forced failover gave up. */
+  /** Acknowledged writes that a forced failover discarded. */
   readonly #givenUp: History[] = [];
   readonly #options: CheckerOptions;
   #violation: Violation | undefined;
@@ -98,10 +98,7 @@ export class InvariantChecker implements DatabaseWatcher {
     if (!server.wasPrimary || (writableUntilMs !== undefined && agent.nowMs >= writableUntilMs)) return;
     const missed = missingFrom(server.history, mustSee);
     if (missed)
-      this.fail(
-        "stale-read",
-        `${server.name} answered a read without ${describePoint(missed)}, acknowledged before it`,
-      );
+      this.fail("stale-read", `${server.name} served a read without ${describePoint(missed)}, acknowledged before it`);
   }
 
   /** Checks that old primaries are fenced, and that new ones don't serve too early. Call it regularly. */

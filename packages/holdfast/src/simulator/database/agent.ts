@@ -10,7 +10,7 @@ import type { Server } from "./server.ts";
 import { Steps } from "./steps.ts";
 import type { AgentPorts } from "./steps.ts";
 
-/** Delay until a started server knows its WAL position. */
+/** Delay until a started server reports its WAL position. */
 const POSITION_KNOWN_MS = 25;
 const RECONNECT_MS = 100;
 const NOT_STREAMING_MS = 5_000;
@@ -76,13 +76,13 @@ export class SimulatedAgent {
     this.#startNextStep();
   }
 
-  /** Kills the container with the agent and its server. `told`: other servers notice immediately, because their connections are reset. */
-  kill(told: boolean): void {
+  /** Kills the container with the agent and its server. `withReset`: other servers notice immediately, because their connections are reset. */
+  kill(withReset: boolean): void {
     this.isAlive = false;
     this.#step?.cancel();
     this.#step = this.#timer = this.#untilMs = undefined;
     this.#steps.cloning = this.#connecting = false;
-    this.server.end(told);
+    this.server.end(withReset);
   }
 
   /** Crashes only the server. The agent restarts it. */

@@ -14,7 +14,7 @@ export interface ServerPorts {
   readonly watcher: DatabaseWatcher;
 }
 
-/** Receives events of the databases, to check them. */
+/** Receives database events for the invariant checks. */
 export interface DatabaseWatcher {
   acknowledged(server: Server, upTo: History, waitedFor: readonly string[]): void;
   promoted(server: Server): void;
@@ -54,7 +54,7 @@ export class Server implements StreamEnd {
   promoting = false;
   diskFull = false;
   admitsApplication = false;
-  /** True from a promotion until its data is known to fit another primary. Meanwhile, the service for writes may still point to it. */
+  /** True from a promotion until its data is known to be compatible with another primary. Meanwhile, the read-write Service may still point to it. */
   wasPrimary = false;
   /** The reported list of standbys that commits wait for. The server's processes apply it a little later. */
   syncStandbys: readonly string[] = [];
@@ -110,8 +110,8 @@ export class Server implements StreamEnd {
     this.answersSinceMs = this.ports.scheduler.nowMs;
   }
 
-  /** Ends the server. Data that isn't on disk is lost, and waiting commits are never acknowledged. `told`: other servers notice immediately. */
-  end(told: boolean): void {
+  /** Ends the server. Data that isn't on disk is lost, and waiting commits are never acknowledged. `withReset`: other servers notice immediately. */
+  end(withReset: boolean): void {
     this.state = "stopped";
     this.promoting = false;
     this.#starts += 1;
@@ -119,7 +119,7 @@ export class Server implements StreamEnd {
     const { upstream } = this;
     this.upstream = undefined;
     for (const stream of [...this.#streams, ...(upstream ? [upstream] : [])]) {
-      if (told) stream.break();
+      if (withReset) stream.break();
       else stream.hang();
     }
   }

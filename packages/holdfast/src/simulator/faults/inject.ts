@@ -145,16 +145,16 @@ function begin(world: World, fault: Exclude<Fault, { kind: "voter-restored" }>):
 }
 
 /** Turns the power of a site off. Returns a function that turns it on again. */
-function killSite(world: World, name: string, told: boolean): (() => void) | undefined {
+function killSite(world: World, name: string, withReset: boolean): (() => void) | undefined {
   const machine = machineOf(world, name);
   if (!machine.isAlive) return undefined;
   const site = world.sites.get(name);
   const server = serverOf(world, name);
   machine.isAlive = false;
   machine.system.drop();
-  server.hangUp(told);
+  server.hangUp(withReset);
   site?.killController();
-  site?.killAgent(told);
+  site?.killAgent(withReset);
   return () => {
     machine.isAlive = true;
     server.isDown = true;

@@ -1,4 +1,4 @@
-/** An event at a point in time. `order` decides between events at the same time, so that runs are deterministic. */
+/** An event at a point in time. `order` breaks ties, so that runs are deterministic. */
 export interface TimedEvent {
   atMs: number;
   order: number;

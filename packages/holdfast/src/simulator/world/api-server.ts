@@ -59,9 +59,9 @@ export class ApiServer {
     this.hangUp(true);
   }
 
-  /** Ends all watches. `told`: clients receive a connection reset, if the network allows it. */
-  hangUp(told: boolean): void {
-    for (const watch of this.#watches) watch.end(told);
+  /** Ends all watches. `withReset`: clients receive a connection reset, if the network allows it. */
+  hangUp(withReset: boolean): void {
+    for (const watch of this.#watches) watch.end(withReset);
     this.#watches.clear();
   }
 
@@ -189,7 +189,7 @@ export class ClusterAccess implements Cluster {
 
   #ask<T>(signal: AbortSignal | undefined, act: (maps: ConfigMaps) => T): Promise<T> {
     const { name } = this.#server.machine;
-    const error = () => new ClusterError("timeout", `the API server of ${name} did not answer in time`);
+    const error = () => new ClusterError("timeout", `the API server of ${name} did not respond in time`);
     return this.#process.ask<T>(signal, { ms: ANSWER_TIMEOUT_MS, error }, (answer) => {
       if (!this.#ports.network.send(this.#from, name, () => this.#arrive(answer, act))) answer.silence();
     });
@@ -262,10 +262,11 @@ class Watch {
   }
 
   /** Ends the watch. Without a reset, the client notices only after a timeout. */
-  end(told: boolean): void {
+  end(withReset: boolean): void {
     this.#ended = true;
     const { network, scheduler } = this.#ports;
-    if (!told || !network.send(this.#server, this.#follower, this.#to.end)) scheduler.after(SILENCE_MS, this.#to.end);
+    if (!withReset || !network.send(this.#server, this.#follower, this.#to.end))
+      scheduler.after(SILENCE_MS, this.#to.end);
   }
 
   #send(): void {

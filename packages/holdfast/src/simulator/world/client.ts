@@ -44,7 +44,7 @@ export class Client {
     });
   }
 
-  /** Tries the databases one after the other until one accepts the write. */
+  /** Tries the databases in turn until one accepts the write. */
   #write(site: DataSite, tries: number): void {
     const { network, sites } = this.#world;
     const elsewhere = (): void => {

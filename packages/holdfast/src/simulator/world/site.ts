@@ -64,10 +64,10 @@ export class DataSite {
     });
   }
 
-  killAgent(told: boolean): void {
+  killAgent(withReset: boolean): void {
     if (!this.agent.isAlive) return;
     this.machine.forget(this.agent.server.process);
-    this.agent.kill(told);
+    this.agent.kill(withReset);
   }
 
   startControllerLater(ms = START_CONTROLLER_MS): void {

@@ -63,7 +63,7 @@ export async function renewCertificates(
   );
 }
 
-/** An unreachable database or backup volume may use any of the authorities, so none can be removed. */
+/** Throws if a database or backup volume is unreachable. It may use any of the authorities, so none can be removed. */
 function refuseLostServers(sessions: readonly SiteSession[]): void {
   const hasServer = ({ site }: SiteSession) =>
     backupsAt(site).length > 0 ||
@@ -131,7 +131,7 @@ async function untilUsed(
       throw new HoldfastError([
         {
           code: "rotation-blocked",
-          message: `timeout while ${reason}`,
+          message: `timed out while ${reason}`,
           hint: "See `holdfast status`. The old certificates work until the same command completes the rotation.",
         },
       ]);

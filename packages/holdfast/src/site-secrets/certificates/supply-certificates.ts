@@ -18,7 +18,7 @@ export async function supplyCertificates(sessions: readonly SiteSession[], clock
 }
 
 /**
- * Replaces expired certificates immediately, without a staged rotation. Clients already reject them. So do the controllers, so the servers
+ * Replaces expired certificates immediately, without a staged rotation. Clients and controllers already reject them, so the servers
  * couldn't confirm the stages.
  */
 export async function replaceExpiredCertificates(sessions: readonly SiteSession[], clock: Clock): Promise<void> {

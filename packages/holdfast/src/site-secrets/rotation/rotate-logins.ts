@@ -113,7 +113,7 @@ export function refuseUnreachable(session: SiteSession): void {
   throw new HoldfastError([
     {
       code: "rotation-blocked",
-      message: `${session.site.name} can't take part: ${reason}`,
+      message: `${session.site.name} is unavailable: ${reason}`,
       hint: "Run the same command again when it can be reached. Until then the existing logins keep working.",
     },
   ]);

@@ -158,7 +158,7 @@ function requireReachable(session: SiteSession, store: PostgresqlStore): void {
   if (reason === undefined) return;
   throw problem({
     code: "rotation-blocked",
-    message: `${session.site.name} can't take part: ${reason}`,
+    message: `${session.site.name} is unavailable: ${reason}`,
     hint: `All sites of ${store.name} must load the new passwords. Run the same command again when ${session.site.name} can be reached; until then the old and the new passwords work.`,
   });
 }
@@ -171,7 +171,7 @@ function refuseFixedUsers(states: readonly SiteState[], store: PostgresqlStore, 
   const { kind, metadata } = fixed.object;
   throw problem({
     code: "rotation-blocked",
-    message: `${kind} ${metadata.name} takes the password from the Secret ${application}, but not the user name`,
+    message: `${kind} ${metadata.name} reads the password from the Secret ${application}, but not the user name`,
     hint: `A rotation also changes the user name. Use the keys \`username\` and \`password\`, or \`uri\`, from the Secret.`,
   });
 }
@@ -179,7 +179,7 @@ function refuseFixedUsers(states: readonly SiteState[], store: PostgresqlStore, 
 function tooSlow(store: PostgresqlStore, reason: string): HoldfastError {
   return problem({
     code: "rotation-blocked",
-    message: `${store.name}: timeout while ${reason}`,
+    message: `${store.name}: timed out while ${reason}`,
     hint: "See `holdfast status`. The old and the new passwords work until the same command completes the rotation.",
   });
 }
