@@ -35,7 +35,7 @@ it("shows from when to when a store can be restored, and since when an archive i
     can restore any time from 2026-12-16 02:00:30 UTC to 2026-12-17 01:00:00 UTC
     can restore any time from 2026-12-17 02:00:30 UTC to 2026-12-18 11:59:00 UTC
     BEHIND since 2026-12-18 11:59:00 UTC (60 s): the backup volume at portland has no space left
-  seattle -> vault: left to the primary's site
+  seattle -> vault: handled by the primary's site
   test restore at seattle: failed 2026-12-14 06:00:00 UTC: a part was changed
   portland: no report (no answer)
 `);
@@ -55,4 +55,17 @@ it("reports a target that a standby leaves to the primary, if the primary's site
   expect(summarizeBackups([{ store: "db", sites: [standby] }], new Date(at))).toMatchObject([
     { healthy: false, text: "portland -> vault: BEHIND: no site reports that it archives to this target" },
   ]);
+});
+
+it.each([
+  [3, "compared all row counts"],
+  [1, "compared 1 of 3 row counts, because the backup recorded no others"],
+  [0, "skipped comparing row counts, because the backup recorded none"],
+])("says what a test restore skipped if it compared %i of 3 tables", (comparedTables, expected) => {
+  const at = "2026-12-18T12:00:00Z";
+  const rehearsal = { state: "passed", at, target: "vault", rows: 9, tables: 3, comparedTables, tookMs: 1500 } as const;
+  const sites = [{ place: place("seattle"), status: { site: "seattle", at, targets: [], rehearsal } }];
+  expect(formatBackups([{ store: "db", sites }], new Date(at))).toContain(
+    `read 9 rows of 3 tables in 2 s; ${expected}\n`,
+  );
 });

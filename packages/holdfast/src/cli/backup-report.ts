@@ -47,8 +47,15 @@ function behindText({ at }: BackupStatus, { archivedUntil, problem }: ArchiveSta
 function rehearsalLines({ site, rehearsal }: BackupStatus): readonly string[] {
   if (rehearsal === undefined) return [];
   const { state, at, rows = 0, tables = 0, comparedTables = 0, tookMs = 0, message = "" } = rehearsal;
-  const read = `read ${rows} rows of ${tables} tables and compared ${comparedTables} row counts in ${Math.ceil(tookMs / 1000)} s`;
+  const read = `read ${rows} rows of ${tables} tables in ${Math.ceil(tookMs / 1000)} s; ${comparisonText(comparedTables, tables)}`;
   return [`test restore at ${site}: ${state} ${time(at)}: ${state === "passed" ? read : message}`];
+}
+
+/** A backup has no row count for a table that was empty, took too long to count, or isn't in the application's database. */
+function comparisonText(compared: number, tables: number): string {
+  if (compared === 0) return "skipped comparing row counts, because the backup recorded none";
+  if (compared >= tables) return "compared all row counts";
+  return `compared ${compared} of ${tables} row counts, because the backup recorded no others`;
 }
 
 /** One block per archive: the times that can be restored, and current problems. */
@@ -72,7 +79,7 @@ function siteLines(status: BackupStatus, now: Date): readonly string[] {
     ...(restored === undefined
       ? []
       : [
-          `  restored at ${site}: ${restored.state}${restored.toTime === undefined ? "" : `, data of ${time(restored.toTime)}`}${restored.message === undefined ? "" : `: ${restored.message}`}`,
+          `  restored at ${site}: ${restored.state}${restored.toTime === undefined ? "" : `, data as of ${time(restored.toTime)}`}${restored.message === undefined ? "" : `: ${restored.message}`}`,
         ]),
   ];
 }
@@ -82,7 +89,7 @@ function archiveLines(status: BackupStatus, archive: ArchiveStatus, now: Date): 
   const behind = behindText(status, archive, now);
   const newest = backups.at(-1);
   const head = `  ${status.site} -> ${target}`;
-  if (relieved === true) return [`${head}: left to the primary's site`];
+  if (relieved === true) return [`${head}: handled by the primary's site`];
   return [
     `${head}: ${backups.length} backup${backups.length === 1 ? "" : "s"}${newest === undefined ? "" : `, latest ${time(newest.endedAt)} (${bytes(newest.storedBytes)} for ${bytes(newest.databaseBytes)})`}`,
     ...earlier.map(

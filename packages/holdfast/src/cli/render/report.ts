@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import type { Colors } from "picocolors/types";
 import type { SiteName } from "../../core/spec/index.ts";
 import type { Terminal } from "../terminal.ts";
@@ -37,11 +38,26 @@ export function report(changes: Changes, sites: readonly SiteName[], options: Re
     ...removed.map((path) => red(`- ${byHand(path)}`)),
     ...(check ? oddities(changes, terminal.outColors) : []),
   ]);
-  const foreign = changes.foreign.length === 0 ? "" : `, ${changes.foreign.length} from elsewhere`;
+  const foreign = changes.foreign.length === 0 ? "" : `, ${changes.foreign.length} unmanaged`;
   const counts = `${added.length} added, ${changed.length} changed, ${removed.length} removed, ${unchanged} unchanged${foreign}`;
   const verb = check ? (isUpToDate(changes) ? "up to date" : "not up to date") : "rendered";
   terminal.out(`${lines}${options.out}: ${verb}; ${counts}\n`);
   if (!check) warnOfForeign(changes, terminal);
+}
+
+const RUNBOOK = "runbook/RUNBOOK.md";
+
+/** Returns what to do with the files that were written. Empty if nothing changed. */
+export function nextSteps({ added, changed, removed }: Changes, file: string, out: string): string {
+  const paths = [...added, ...changed, ...removed];
+  if (paths.length === 0) return "";
+  const deploy = `Deploy with \`holdfast apply ${file}\`, or let Argo CD or Flux apply ${join(out, "kubernetes")}/<site>.`;
+  const steps = [
+    "Review the files and commit them.",
+    ...(added.includes(RUNBOOK) ? [`Read ${join(out, RUNBOOK)} to set up and operate the fleet.`] : []),
+    ...(paths.some((path) => path.startsWith("kubernetes/")) ? [deploy] : []),
+  ];
+  return `\nNext:\n${steps.map((step) => `  ${step}\n`).join("")}`;
 }
 
 /** Prints the diff in Git's format, or as JSON with file names. */
@@ -63,7 +79,7 @@ function oddities({ foreign, unrecorded }: Changes, { yellow, red }: Colors): st
   ];
 }
 
-/** Such files are kept, because they may be a user's work. But a pipeline would deploy them, so `--check` and `--diff` report them as errors. */
+/** Warns about unmanaged files. They may be a user's work, so they are kept. But a pipeline would deploy them, so `--check` and `--diff` fail. */
 function warnOfForeign({ foreign }: Changes, terminal: Terminal): void {
   if (foreign.length === 0) return;
   const { yellow, bold } = terminal.errColors;
