@@ -13,7 +13,7 @@ import type { Round } from "./torture/summary.ts";
 const WHOLE_WITHIN_MS = 180_000;
 
 /**
- * `npm run bench -- torture [--seed N | --seed FIRST-LAST] [--minutes M] [--engine documentdb] [--port N]`: injects random faults, one or two at a
+ * `npm run bench -- torture [--seed N | --seed FIRST-LAST] [--minutes M] [--engine documentdb | --file FLEET] [--port N]`: injects random faults, one or two at a
  * time, while clients at every site write and read. Exits with 1 if it finds lost acknowledged writes, duplicates, stale reads, two writers, a `-ro` that
  * doesn't catch up, or a client that doesn't recover. The seed determines the faults, but not their exact timing. The seeds of a range run one after
  * another in one lab, each for M minutes. Runs with different ports can run side by side.
@@ -23,6 +23,7 @@ export async function run(arguments_: readonly string[]): Promise<void> {
     seed: { type: "string", default: "1" },
     minutes: { type: "string", default: "5" },
     engine: { type: "string", default: "postgresql" },
+    file: { type: "string" },
     port: { type: "string" },
   } as const;
   const { values } = parseArgs({ args: [...arguments_], options });
@@ -35,7 +36,7 @@ export async function run(arguments_: readonly string[]): Promise<void> {
   };
   const lab = await LabSession.create({
     port: Number(values.port ?? (values.engine === "postgresql" ? 18_076 : 18_176)),
-    file: exampleWith(values.engine),
+    file: values.file ?? exampleWith(values.engine),
   });
   try {
     await lab.up();

@@ -23,7 +23,8 @@ export function mongodbGateway(name: string, store: PostgresqlStore, registry: R
     resources: { requests: { cpu: "100m", memory: "96Mi" }, limits: { memory: "256Mi" } },
     probes: {
       readiness: { ...PROBE, path: "/readyz", periodSeconds: 2, failureThreshold: 2 },
-      liveness: { ...PROBE, path: "/livez", periodSeconds: 10, failureThreshold: 3 },
+      // On a busy node, a restart would abort transactions, and the start itself could outlast a shorter probe.
+      liveness: { ...PROBE, path: "/livez", periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
     },
     configuration: {
       SITE_NAME: "${site}",

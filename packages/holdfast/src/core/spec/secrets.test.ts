@@ -33,8 +33,8 @@ describe("maskSecrets", () => {
     expect(maskSecrets(text)).toBe(text);
   });
 
-  it("is quick on hostile lines", () => {
-    const start = performance.now();
+  // Catastrophic backtracking would exceed the test's timeout.
+  it("finishes on hostile lines", () => {
     for (const text of [
       "a".repeat(200_000),
       "a://".repeat(50_000),

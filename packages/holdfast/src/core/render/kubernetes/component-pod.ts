@@ -6,6 +6,7 @@ import type { SiteContext } from "./context.ts";
 import { digest } from "./digest.ts";
 import {
   containerSecurityContext,
+  criticalPriority,
   fromSecret,
   podIdentity,
   podSecurityContext,
@@ -31,7 +32,8 @@ export function podTemplate(
     (store) => !isPostgresql(store) || store.sites.includes(context.name),
   );
   const direct = stores.filter(({ name }) => component.connectsTo.includes(name));
-  const gateway = gatewayCertificate(stores.find((store) => gatewayOf(store) === component.name));
+  const servedStore = stores.find((store) => gatewayOf(store) === component.name);
+  const gateway = gatewayCertificate(servedStore);
   const volumes = [...stores.map(authorityVolume), ...gateway.volumes];
   const volumeMounts = [
     ...stores.map(({ name }) => ({ name: `${name}-ca`, mountPath: authorityFolder(name), readOnly: true })),
@@ -44,6 +46,7 @@ export function podTemplate(
         serviceAccountName: component.name,
         automountServiceAccountToken: false,
         enableServiceLinks: false,
+        ...(servedStore && criticalPriority),
         ...pullSecrets(context.fleet.registry),
         securityContext: podSecurityContext(context),
         terminationGracePeriodSeconds: component.terminationGraceSeconds,

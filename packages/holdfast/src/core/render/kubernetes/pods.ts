@@ -40,7 +40,7 @@ export const podIdentity = [
 ] as const;
 
 /**
- * Controllers and databases are the last pods to be evicted, and the first to be scheduled. The class exists in every cluster:
+ * Controllers, databases and their gateways are the last pods to be evicted, and the first to be scheduled. The class exists in every cluster:
  * https://kubernetes.io/docs/tasks/administer-cluster/guaranteed-scheduling-critical-addon-pods/
  */
 export const criticalPriority = { priorityClassName: "system-cluster-critical" } as const;
