@@ -48,9 +48,9 @@ function capabilityTable({ analysis, parsed: { fleet } }: CheckReport, style: Te
     ...availability(one, fleet.objectives.availabilityPercent, colors),
   ]);
   const head = [
-    "to",
-    "fails with one loss of",
-    ...(pairs ? ["or with several"] : []),
+    "capability",
+    "single points of failure",
+    ...(pairs ? ["combined failures"] : []),
     "availability",
     "",
     "downtime a year",

@@ -35,15 +35,8 @@ describe("maskSecrets", () => {
 
   // Catastrophic backtracking would exceed the test's timeout.
   it("finishes on hostile lines", () => {
-    for (const text of [
-      "a".repeat(200_000),
-      "a://".repeat(50_000),
-      "password=".repeat(20_000),
-      ": ".repeat(100_000),
-      "eyJ".repeat(50_000),
-    ])
-      maskSecrets(text);
-    expect(performance.now() - start).toBeLessThan(3_000);
+    for (const piece of ["a", "a://", "password=", ": ", "eyJ"])
+      expect(() => maskSecrets(piece.repeat(600_000 / piece.length))).not.toThrow();
   });
 });
 

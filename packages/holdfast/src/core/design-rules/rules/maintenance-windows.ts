@@ -21,6 +21,7 @@ export const maintenanceWindows: DesignRule = {
     // Clusters that aren't built by AKS Engine are updated by their owner.
     const built = sites.filter((site) => site.cluster !== undefined);
     if (built.length === 0) return;
+    // An operator chooses the time of each reboot.
     if (maintenance.reboots === "manual") return;
     const without = built.filter((site) => !maintenance.windows.some((window) => window.site === site.name));
     if (without.length > 0) {
