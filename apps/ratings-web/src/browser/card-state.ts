@@ -20,7 +20,7 @@ export type CardEvent =
 export function step(state: CardState, event: CardEvent): CardState {
   switch (event.kind) {
     case "choose":
-      // Ignores a new choice while saving, and repeating the same choice.
+      // Ignores a choice while a rating is being saved, or if it equals the current one.
       if (state.kind === "saving" || (state.kind === "failed" && state.stars === event.stars)) return state;
       return { kind: "chosen", stars: event.stars };
     case "submit":

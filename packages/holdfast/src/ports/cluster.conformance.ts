@@ -41,7 +41,7 @@ export function describeCluster(name: string, open: () => Promise<ClusterUnderTe
       name: map,
     });
 
-    it("applies: creates, changes, and takes away what is no longer named", async () => {
+    it("apply creates and updates an object, and removes fields that the manifest no longer has", async () => {
       const namespace = await newNamespace();
       await cluster.apply(configMap(namespace, "a", { one: "1", two: "2" }));
       const stored = await cluster.apply(configMap(namespace, "a", { two: "two" }));

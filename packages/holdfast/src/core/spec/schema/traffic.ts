@@ -78,7 +78,7 @@ const nested = z
               .array(geographicCode())
               .prefault([])
               .meta({ description: "For `by: geographic`: country or region codes; one child has WORLD." }),
-            policy: simplePolicy.meta({ description: "How a site of the child is chosen." }),
+            policy: simplePolicy.meta({ description: "Policy that chooses among this group's sites." }),
           })
           .meta({ id: "TrafficChild" }),
       )
