@@ -20,7 +20,7 @@ export type CardEvent =
 export function step(state: CardState, event: CardEvent): CardState {
   switch (event.kind) {
     case "choose":
-      // Ignores a choice while a rating is being saved, or if it equals the current one.
+      // Ignores a choice while a rating is being saved, or if it repeats a rating that failed.
       if (state.kind === "saving" || (state.kind === "failed" && state.stars === event.stars)) return state;
       return { kind: "chosen", stars: event.stars };
     case "submit":
