@@ -27,7 +27,7 @@ it("ignores the session defaults of the fleet file and of the database's owner (
 it("admits no reader to a standby while the service for writes may still point to it (A4, A13)", async () => {
   // The agent can't reach an API server, so it can't remove its endpoints.
   const portland = await fleet.add("portland", { ENDPOINT_SLICE: "/slice", CONTAINER_ROOT: fleet.folder });
-  await portland.desire("standby", 3, { upstream: seattle.upstream });
+  await portland.setDesired("standby", 3, { upstream: seattle.upstream });
   await portland.until("it follows", ({ streaming, reason }) => streaming === true && reason === "");
   const admits = await portland.query("show holdfast.admits_application", "postgres");
   expect(admits).toEqual([{ "holdfast.admits_application": "off" }]);

@@ -61,7 +61,7 @@ describe("a primary's lease", () => {
     const client = await seattle.connect();
     const ranOut = seattle.nextLog(RAN_OUT_LOGGED);
     const began = performance.now();
-    await seattle.desire("primary", term, { writable: await seattle.leaseFor(LEASE_MS) });
+    await seattle.setDesired("primary", term, { writable: await seattle.leaseFor(LEASE_MS) });
     let lastSentMs = 0;
     const broken = (async () => {
       for (;;) {
@@ -95,10 +95,10 @@ describe("a primary's lease", () => {
     const memory = memoryOf(seattle);
     const said = seattle.log;
     const first = await seattle.leaseFor(LEASE_MS);
-    await seattle.desire("primary", term, { writable: first });
+    await seattle.setDesired("primary", term, { writable: first });
     // Without renewals, the lease would expire during this loop.
     while ((await seattle.state()).clock.nowMs <= first.untilMs) {
-      await seattle.desire("primary", term, { writable: await seattle.leaseFor(LEASE_MS) });
+      await seattle.setDesired("primary", term, { writable: await seattle.leaseFor(LEASE_MS) });
       await client.query(insert);
       await sleep(100);
     }
@@ -112,8 +112,8 @@ describe("a primary's lease", () => {
 
   it("no longer applies after a request without a lease, or with another role", async () => {
     const writable = await seattle.leaseFor(LEASE_MS);
-    await seattle.desire("primary", term, { writable });
-    await seattle.desire("primary", term);
+    await seattle.setDesired("primary", term, { writable });
+    await seattle.setDesired("primary", term);
     await seattle.until("its time is over", ({ clock }) => clock.nowMs > writable.untilMs);
     await seattle.query(insert);
 
@@ -128,7 +128,7 @@ describe("a primary's lease", () => {
     const clients = await Promise.all(Array.from({ length: 5 }, () => seattle.connect()));
     const rows = await seattle.count("rating");
     const writable = await seattle.leaseFor(LEASE_MS);
-    await seattle.desire("primary", term, { writable });
+    await seattle.setDesired("primary", term, { writable });
     seattle.freeze();
     const ranOut = seattle.nextLog(RAN_OUT_LOGGED);
     const commits = clients.map((client) => client.query(insert));
@@ -150,7 +150,7 @@ describe("a primary's lease", () => {
     const pipe = join(seattle.dataFolder, "agent.json.next");
     execFileSync("mkfifo", [pipe]);
     const writable = await seattle.leaseFor(LEASE_MS);
-    await seattle.desire("primary", term, { writable });
+    await seattle.setDesired("primary", term, { writable });
     const order = { role: "primary", term, revision: 1, syncStandbys: [], standbys: [], writable };
     const answer = seattle.call("PUT", "/v1/desired", order).catch(() => undefined);
     expect(await ended).toMatchObject({ code: "57P01" });
@@ -232,7 +232,7 @@ describe("a primary", () => {
     const clients = await Promise.all(Array.from({ length: 5 }, () => seattle.connect()));
     for (const client of clients) await client.query(insert);
     const writable = await seattle.leaseFor(LEASE_MS);
-    await seattle.desire("primary", term, { revision: 1, ...names, writable });
+    await seattle.setDesired("primary", term, { revision: 1, ...names, writable });
     seattle.freeze();
     const outcomes = Promise.allSettled(clients.map((client) => client.query(insert)));
     const expired = sleep(LEASE_MS + 100);

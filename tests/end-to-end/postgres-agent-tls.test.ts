@@ -36,12 +36,12 @@ it("refuses every login without TLS, also with the right password", async () => 
 it("gives no password to a server that can't prove to be the upstream's site", async () => {
   const portland = await fleet.add("portland");
   const name = "boise.ratings-db.holdfast.internal";
-  await portland.desire("standby", 1, { upstream: { ...seattle.upstream, name } });
+  await portland.setDesired("standby", 1, { upstream: { ...seattle.upstream, name } });
   await portland.until("it refuses the name", ({ reason }) => reason.includes("does not match certificate"));
   await portland.become("standby", 1, { upstream: seattle.upstream });
 
   const boise = await fleet.add("boise", { TLS_AUTHORITIES: makeTlsFiles().authorities });
-  await boise.desire("standby", 1, { upstream: seattle.upstream });
+  await boise.setDesired("standby", 1, { upstream: seattle.upstream });
   await boise.until("it refuses the authority", ({ reason }) => /certificate/.test(reason));
   expect((await seattle.state()).replicas.map((replica) => replica.name)).toEqual(["portland"]);
   await boise.stop();
@@ -75,6 +75,6 @@ it("follows a primary that has no TLS yet only where the fleet file allows it", 
   await denver.become("standby", 1, { upstream: seattle.upstream });
   await denver.stop();
   const strict = await fleet.add("denver");
-  await strict.desire("standby", 1, { upstream: seattle.upstream });
+  await strict.setDesired("standby", 1, { upstream: seattle.upstream });
   await strict.until("it refuses", ({ reason }) => reason.includes("does not support SSL"));
 });

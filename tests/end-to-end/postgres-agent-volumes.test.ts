@@ -41,7 +41,7 @@ async function writeWal(megabytes: number): Promise<void> {
 describe("a primary's disk", () => {
   it("isn't touched by a standby that has no room for a copy, which says so (A1)", async () => {
     const small = await fleet.add("portland", { VOLUME_MB: "60" });
-    await small.desire("standby", 1, { upstream: seattle.upstream });
+    await small.setDesired("standby", 1, { upstream: seattle.upstream });
     const { reason } = await small.until("it says why", ({ reason }) => reason.includes("can't be rebuilt"));
     expect(reason).toMatch(/the volume has \d+ MB free, and a copy needs \d+ MB \(next attempt after \d s\)/);
     expect(await slots()).toMatchObject([{ slot_name: "holdfast_tacoma" }]);
@@ -50,7 +50,7 @@ describe("a primary's disk", () => {
 
   it("doesn't fill up when a copy takes longer than the primary keeps WAL for, and the copy succeeds (A3)", async () => {
     const tacoma = await fleet.add("tacoma", { DATABASE_OPTIONS: '{"parameters":{"work_mem":"lots"}}' });
-    await tacoma.desire("standby", 1, { upstream: seattle.upstream });
+    await tacoma.setDesired("standby", 1, { upstream: seattle.upstream });
     let pid: number | undefined;
     while (pid === undefined) {
       const [copy] = await seattle.query(

@@ -78,7 +78,7 @@ async function once(run: number): Promise<void> {
     await timed("switchover: old primary fenced, answers reads", () => seattle.become("fenced", 2));
     await timed("switchover: standby stops receiving", () => portland.become("fenced", 2));
     await timed("promotion, order to writable", async () => {
-      await portland.desire("primary", 2, { standbys: ["seattle"] });
+      await portland.setDesired("primary", 2, { standbys: ["seattle"] });
       await portland.until("it is primary", ({ role }) => role === "primary");
     });
     await timed("old primary follows, without a copy", () =>

@@ -226,7 +226,7 @@ describe("postgres-agent", () => {
       "create table filler as select n, repeat(md5(n::text), 30) as text from generate_series(1, 100000) as n",
     );
     const boise = await fleet.add("boise");
-    await boise.desire("standby", term, { upstream: portland.upstream });
+    await boise.setDesired("standby", term, { upstream: portland.upstream });
     const during = await boise.until("it is half-way", ({ clone }) => (clone?.receivedBytes ?? 0) > 20_000_000);
     expect(during.clone?.totalBytes).toBeGreaterThan(100_000_000);
     boise.killAgent();
@@ -240,13 +240,13 @@ describe("postgres-agent", () => {
 
   it("never replaces a lost database by an empty one, or a copy by another database", async () => {
     const salem = await fleet.add("salem");
-    await salem.desire("primary", 7);
+    await salem.setDesired("primary", 7);
     await salem.until("it refuses", ({ reason }) => reason.includes("data was lost"));
     await salem.become("primary", 7, { initialize: true });
 
     const rows = await portland.count("rating");
     const now = next();
-    await seattle.desire("standby", now, { upstream: salem.upstream });
+    await seattle.setDesired("standby", now, { upstream: salem.upstream });
     await seattle.until("it refuses", ({ reason }) => reason.includes("another database"));
     expect(await seattle.count("rating")).toBe(rows);
     await salem.stop();
@@ -270,7 +270,7 @@ describe("postgres-agent", () => {
   it("fences a server even in the middle of its promotion", async () => {
     const fenceAfterMs = [0, 20, 60, 120];
     for (const ms of fenceAfterMs) {
-      await portland.desire("primary", next());
+      await portland.setDesired("primary", next());
       await sleep(ms);
       await portland.become("fenced", next());
       // The interrupted promotion must not complete later.

@@ -157,7 +157,7 @@ export class AgentProcess {
     return await callAgent({ host: this.address, path, agent: this.#connections, method }, token, body);
   }
 
-  async desire(role: DesiredDatabase["role"], term: number, more: Partial<DesiredDatabase> = {}): Promise<void> {
+  async setDesired(role: DesiredDatabase["role"], term: number, more: Partial<DesiredDatabase> = {}): Promise<void> {
     const answer = await this.call("PUT", "/v1/desired", { role, term, syncStandbys: [], standbys: [], ...more });
     if (answer.status !== 202)
       throw new Error(`${this.name} answered ${answer.status}: ${JSON.stringify(answer.body)}`);
@@ -169,7 +169,7 @@ export class AgentProcess {
     term: number,
     more: Partial<DesiredDatabase> = {},
   ): Promise<DatabaseState> {
-    await this.desire(role, term, more);
+    await this.setDesired(role, term, more);
     return await this.until(
       `it is ${role}`,
       (state) => state.role === role && state.reason === "" && (role !== "standby" || state.streaming === true),

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { isRelieved } from "../../packages/postgres-agent/src/backup/source-server.ts";
+import { isArchivedByPrimary } from "../../packages/postgres-agent/src/backup/source-server.ts";
 import { chownTree } from "../../packages/postgres-agent/src/files.ts";
 import { resolveUpstream, withUpstream } from "../../packages/postgres-agent/src/upstream.ts";
 import { now, startBackups, type BackupSite } from "./backup-site.ts";
@@ -72,12 +72,14 @@ describe("a standby", () => {
     await seattle.query("select pg_switch_wal()", "postgres");
     await site.until(({ relieved }) => relieved === true);
     const primary = await resolveUpstream(seattle.upstream);
-    expect(await withUpstream(site.config, primary, site.signal, (client) => isRelieved(client, senders))).toBe(false);
+    expect(
+      await withUpstream(site.config, primary, site.signal, (client) => isArchivedByPrimary(client, senders)),
+    ).toBe(false);
     // A fenced server is in recovery, and its own site is the last one that was promoted.
     const own = await resolveUpstream(portland.upstream);
     const asFormerPrimary = withUpstream(site.config, own, site.signal, async (client) => {
       await client.query("set holdfast.site = seattle");
-      return await isRelieved(client, senders);
+      return await isArchivedByPrimary(client, senders);
     });
     expect(await asFormerPrimary).toBe(false);
     site.plan.targets = targets;

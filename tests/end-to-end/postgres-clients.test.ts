@@ -31,7 +31,7 @@ afterAll(() => fleet.close());
 
 async function follow(primary: AgentProcess, standby: AgentProcess, term: number): Promise<void> {
   await standby.become("standby", term, { upstream: primary.upstream });
-  await primary.desire("primary", term, { revision: 1, standbys: [standby.name], syncStandbys: [standby.name] });
+  await primary.setDesired("primary", term, { revision: 1, standbys: [standby.name], syncStandbys: [standby.name] });
   await primary.until("commits wait", ({ settledRevision }) => settledRevision === 1);
 }
 

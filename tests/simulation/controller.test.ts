@@ -28,7 +28,7 @@ describe("a store", () => {
     await all.clock.advance(2000);
     expect(all.seattle.database.requests).toEqual([]);
     expect(all.seattle.store().reason).toContain("boise didn't respond");
-    await all.seattle.database.desire({ role: "fenced", term: 4, syncStandbys: [], standbys: [] });
+    await all.seattle.database.setDesired({ role: "fenced", term: 4, syncStandbys: [], standbys: [] });
     all.boise.cluster.reachable = true;
     await all.clock.advance(2000);
     expect(all.seattle.database.role).toBe("fenced");

@@ -39,8 +39,8 @@ it("a loop continues after an error, and logs a repeated error once", async () =
     return outcome === "" ? Promise.resolve(100) : Promise.reject(new Error(outcome));
   };
   const loop = { name: "l", reconcile, retryMs: 10, notifier: new Notifier() };
-  const tell = (line: string) => void log.push(line);
-  const running = repeat(loop, clock, { info: tell, warn: tell }, stop.signal);
+  const logProgress = (line: string) => void log.push(line);
+  const running = repeat(loop, clock, { info: logProgress, warn: logProgress }, stop.signal);
   await clock.advance(500);
   stop.abort();
   await running;

@@ -13,7 +13,7 @@ export class HealthCheck {
   readonly #budgetMs: number;
   readonly #freshMs: number;
   readonly #onChange: (health: Health) => void;
-  #look: { readonly at: number; readonly health: Promise<Health>; done: boolean } | undefined;
+  #lastCheck: { readonly at: number; readonly health: Promise<Health>; done: boolean } | undefined;
   #wasOk: boolean | undefined;
 
   constructor(
@@ -33,16 +33,16 @@ export class HealthCheck {
   async check(): Promise<Health> {
     const now = performance.now();
     // Requests share a running check. Its age is measured from when it started, so the result of a slow check expires sooner.
-    if (this.#look === undefined || (this.#look.done && now - this.#look.at >= this.#freshMs)) {
-      const look = { at: now, health: this.#ask(), done: false };
-      this.#look = look;
-      void look.health.then((health) => {
-        look.done = true;
+    if (this.#lastCheck === undefined || (this.#lastCheck.done && now - this.#lastCheck.at >= this.#freshMs)) {
+      const lastCheck = { at: now, health: this.#ask(), done: false };
+      this.#lastCheck = lastCheck;
+      void lastCheck.health.then((health) => {
+        lastCheck.done = true;
         if (health.ok !== this.#wasOk) this.#onChange(health);
         this.#wasOk = health.ok;
       });
     }
-    return this.#look.health;
+    return this.#lastCheck.health;
   }
 
   async #ask(): Promise<Health> {

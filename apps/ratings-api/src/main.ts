@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import { pino } from "pino";
 import manifest from "../package.json" with { type: "json" };
 import { parseConfiguration } from "./configuration.ts";
-import { FirstFilling } from "./first-filling.ts";
+import { DatabaseSeeder } from "./database-seeder.ts";
 import { HealthCheck } from "./health.ts";
 import { createApplication } from "./http/application.ts";
 import { createMetrics } from "./metrics.ts";
@@ -25,7 +25,7 @@ if (process.argv[2] === "migrate") {
   await repository.close();
   process.exit(migrated === true ? 0 : 1);
 }
-const filling = new FirstFilling(repository, log);
+const seeder = new DatabaseSeeder(repository, log);
 const health = new HealthCheck(repository, {
   onChange: (now) =>
     now.ok ? log.info("ready to serve reads") : log.warn({ reason: now.reason }, "can't serve reads"),
@@ -34,7 +34,7 @@ let stopping = false;
 const application = createApplication({
   repository,
   checkHealth: () => health.check(),
-  onSchemaMissing: () => void filling.start(),
+  onSchemaMissing: () => void seeder.start(),
   metrics: createMetrics({ version: manifest.version, site }, () => repository.pools()),
   log,
   site,
@@ -53,13 +53,13 @@ server.on("error", (error) => {
 server.listen(configuration.port, configuration.host, () => {
   log.info({ address: server.address(), database: database.engine }, "listening");
 });
-void filling.start();
+void seeder.start();
 
 async function shutDown(signal: NodeJS.Signals): Promise<void> {
   if (stopping) return;
   stopping = true;
   log.info({ signal }, "shutting down: finishing open requests");
-  filling.stop();
+  seeder.stop();
   const grace = setTimeout(() => server.closeAllConnections(), configuration.shutdownGraceMs);
   await new Promise((resolve) => {
     server.close(resolve);

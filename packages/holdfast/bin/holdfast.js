@@ -30,7 +30,7 @@ if (major < 20 || (major === 20 && minor < 19)) {
 function runCompiled(file) {
   const text = fs.readFileSync(file, "utf8");
   const cache = `${file}-${zlib.crc32(text).toString(16)}-${v8.cachedDataVersionTag()}.cache`;
-  const cachedData = readIfThere(cache);
+  const cachedData = readIfExists(cache);
   const script = new vm.Script(`(function (require) {${text}\n})`, {
     filename: file,
     cachedData,
@@ -53,7 +53,7 @@ function keepCompiled(script, cache) {
   });
 }
 
-function readIfThere(file) {
+function readIfExists(file) {
   try {
     return fs.readFileSync(file);
   } catch {

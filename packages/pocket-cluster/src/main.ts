@@ -16,13 +16,13 @@ async function main(): Promise<void> {
   const config = readConfig(process.argv[2]);
   mkdirSync(config.dataDir, { recursive: true, mode: 0o711 });
   const dataDir = realpathSync(config.dataDir);
-  watchParent(() => void dieAtOnce(dataDir, 0));
+  watchParent(() => void killAndExit(dataDir, 0));
   for (const event of ["uncaughtException", "unhandledRejection"] as const) {
     process.on(event, (error) => {
       process.stderr.write(
         `pocket-cluster ${config.name}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
       );
-      void dieAtOnce(dataDir, 1);
+      void killAndExit(dataDir, 1);
     });
   }
   const hook = join(dirname(fileURLToPath(import.meta.url)), "pocket-resolver.js");
@@ -31,7 +31,7 @@ async function main(): Promise<void> {
   for (const signal of ["SIGTERM", "SIGINT"] as const) {
     process.on(signal, () => {
       // Exit immediately on the second signal.
-      if (asked) void dieAtOnce(dataDir, 1);
+      if (asked) void killAndExit(dataDir, 1);
       asked = true;
       void starting.then((cluster) => stop(cluster, dataDir));
     });
@@ -44,11 +44,11 @@ async function main(): Promise<void> {
 
 async function stop(cluster: PocketCluster, dataDir: string): Promise<void> {
   await cluster.stop(SHUTDOWN_GRACE_MS);
-  await dieAtOnce(dataDir, 0);
+  await killAndExit(dataDir, 0);
 }
 
 /** Kills all of the site's processes, then exits. */
-async function dieAtOnce(dataDir: string, exitCode: number): Promise<void> {
+async function killAndExit(dataDir: string, exitCode: number): Promise<void> {
   await killProcesses(dataDir, () => true).catch(() => undefined);
   process.exit(exitCode);
 }

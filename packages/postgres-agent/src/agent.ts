@@ -78,7 +78,7 @@ export class Agent {
   }
 
   /** Accepts a desired state and stores it on disk before acting on it. Returns a reason if it is refused. */
-  desire(request: DesiredDatabase): string | undefined {
+  setDesired(request: DesiredDatabase): string | undefined {
     this.#lease.check();
     const { writable, ...desired } = request;
     const lease = desired.role === "primary" ? writable : undefined;
@@ -115,7 +115,7 @@ export class Agent {
     if (role !== "fenced") this.#wasPrimary = role === "primary";
     this.#isLeaseExpired = false;
     this.#reason = "applying a new desired state";
-    this.#setDesired(desired);
+    this.#replaceDesired(desired);
     // Must come last: if the lease expired while the state was written to disk, this fences the server before any other step.
     this.#lease.set(lease);
   }
@@ -127,11 +127,11 @@ export class Agent {
     if (this.#database.view.mayBeWritable) this.#database.server.beginStop();
     void this.#endpoints.withdraw();
     this.#isLeaseExpired = true;
-    this.#setDesired(withoutLease(desired));
+    this.#replaceDesired(withoutLease(desired));
     this.#log.error({ term: desired.term, revision: desired.revision }, `${LEASE_EXPIRED}: fencing the server`);
   }
 
-  #setDesired(desired: DesiredDatabase): void {
+  #replaceDesired(desired: DesiredDatabase): void {
     if (!sameTask(desired, this.#desired)) {
       this.#database.follower.reset();
       this.#database.inPlace.end();
@@ -149,8 +149,8 @@ export class Agent {
     // During a role change the controller polls often and waits for the result, so a cached answer would delay it by up to 0.1 s.
     const maxAgeMs = this.#reason === "" ? undefined : UNSETTLED_FRESH_MS;
     const [snapshot, space] = await Promise.all([
-      soon(this.#database.view.look(maxAgeMs)),
-      soon(this.#database.volume.look()),
+      withTimeout(this.#database.view.read(maxAgeMs)),
+      withTimeout(this.#database.volume.measure()),
     ]);
     this.#lease.check();
     return {
@@ -167,7 +167,7 @@ export class Agent {
   /** True if the server responds to queries in the desired role. */
   async ready(): Promise<boolean> {
     this.#lease.check();
-    const snapshot = await soon(this.#database.view.look());
+    const snapshot = await withTimeout(this.#database.view.read());
     this.#lease.check();
     if (snapshot === undefined || this.#reason !== "" || !this.#database.admitsApplication) return false;
     if (!this.#database.hasSettings(snapshot)) return false;
@@ -243,7 +243,7 @@ export class Agent {
     const step = plan(desired, observed);
     if (step.kind === "settled" && desired !== undefined && this.#database.doCommitsWait(desired)) {
       this.#settledRevision = desired.revision ?? 0;
-      if (desired.role === "primary") void this.#database.lookForRestore();
+      if (desired.role === "primary") void this.#database.checkForRestore();
       if (!this.#database.watchCopies(desired)) return Math.min(POLL_MS.catchingUp, await this.#execute(step));
     }
     return await this.#execute(step);
@@ -306,7 +306,7 @@ function same(a: DesiredDatabase, b: DesiredDatabase | undefined): boolean {
 }
 
 /** Applies a timeout, so that the agent responds even if the server or the disk hangs. */
-async function soon<T>(answer: Promise<T>): Promise<T | undefined> {
+async function withTimeout<T>(answer: Promise<T>): Promise<T | undefined> {
   const late = new AbortController();
   const nothing = sleep(ANSWER_WITHIN_MS, undefined, { signal: late.signal, ref: false }).catch(() => undefined);
   return await Promise.race([answer, nothing]).finally(() => late.abort());

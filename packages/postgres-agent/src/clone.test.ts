@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { retryAfterMs, whatIsMissing } from "./clone.ts";
+import { retryAfterMs, findSpaceProblem } from "./clone.ts";
 
 const MB = 1024 * 1024;
 
-describe("whatIsMissing (A1)", () => {
+describe("findSpaceProblem (A1)", () => {
   const source = { bytes: 59 * MB, files: 1500 };
   it.each([
     [{ totalBytes: 40 * MB, freeBytes: 39 * MB }, "the volume has 39 MB free, and a copy needs 123 MB"],
@@ -14,7 +14,7 @@ describe("whatIsMissing (A1)", () => {
       "the volume has room for 12 more files, and a copy needs 1500",
     ],
   ])("%j: %s", (space, missing) => {
-    expect(whatIsMissing(source, space)).toBe(missing);
+    expect(findSpaceProblem(source, space)).toBe(missing);
   });
 });
 

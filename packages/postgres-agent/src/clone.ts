@@ -39,7 +39,7 @@ export async function clone(
     try {
       // The old slot keeps WAL for data that is about to be replaced. Dropping it fails only if the upstream hasn't noticed yet that our old server stopped.
       await dropSlot(client, slotName(config.nodeName)).catch(() => undefined);
-      await makeRoom(data, volume, await sizeOfDatabases(client), keepsOld);
+      await ensureSpace(data, volume, await sizeOfDatabases(client), keepsOld);
       await copyWithWal(client, { config, upstream, folder, signal }, (started) =>
         receiveBaseBackup(client, folder, { started, progress: report }),
       );
@@ -93,20 +93,20 @@ export async function copyWithWal(
 }
 
 /** Throws if the copy won't fit. Deletes the old data if it is disposable and the space is needed. */
-async function makeRoom(data: DataFolder, volume: Volume, source: SourceSize, keepsOld: boolean): Promise<void> {
-  const space = await volume.lookNow();
+async function ensureSpace(data: DataFolder, volume: Volume, source: SourceSize, keepsOld: boolean): Promise<void> {
+  const space = await volume.measureNow();
   if (space === undefined) return;
   const oldBytes = keepsOld || !data.hasData ? 0 : await folderBytes(data.path);
-  const missing = whatIsMissing(source, { ...space, freeBytes: space.freeBytes + oldBytes });
+  const missing = findSpaceProblem(source, { ...space, freeBytes: space.freeBytes + oldBytes });
   if (missing !== undefined) {
     const kept = keepsOld ? "; the local data is kept, because no other server has all of it" : "";
     throw new Error(`${missing}${kept}`);
   }
-  if (whatIsMissing(source, space) !== undefined) await data.discard();
+  if (findSpaceProblem(source, space) !== undefined) await data.discard();
 }
 
 /** Returns why a volume can't hold a copy of the source, or undefined if it can. */
-export function whatIsMissing(source: SourceSize, space: VolumeSpace): string | undefined {
+export function findSpaceProblem(source: SourceSize, space: VolumeSpace): string | undefined {
   const neededBytes = source.bytes + reserveBytes(space.totalBytes);
   if (space.freeBytes < neededBytes)
     return `the volume has ${formatBytes(space.freeBytes)} free, and a copy needs ${formatBytes(neededBytes)}`;

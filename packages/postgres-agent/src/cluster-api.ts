@@ -11,7 +11,7 @@ type Method = "GET" | "DELETE" | "PATCH";
  * Sends a request to the API server of this cluster. Returns undefined if the object doesn't exist. Reads the token each time, because Kubernetes rotates
  * it.
  */
-export async function askCluster<T>(
+export async function callApiServer<T>(
   environment: NodeJS.ProcessEnv,
   method: Method,
   path: string,

@@ -97,28 +97,28 @@ export class Database {
   async open(ended: AbortSignal): Promise<void> {
     await this.server.clearOrphans();
     await this.#data.repair();
-    await this.volumeWatch.look();
+    await this.volumeWatch.check();
     void this.volumeWatch.run(ended);
     void this.#watchForHangs(ended);
   }
 
   async #watchForHangs(ended: AbortSignal): Promise<void> {
     const login = () => ({ ...ownLogin(this.#config), name: "holdfast-agent-probe" });
-    const looks = healthChecks(login, this.#config.dataFolder);
+    const checks = healthChecks(login, this.#config.dataFolder);
     const isUp = (): boolean => this.view.last !== undefined;
     const kill = (why: string): void => {
       this.server.kill(why);
       this.view.disconnect();
       this.#loop.wake();
     };
-    await watchForHangs(looks, isUp, kill, ended);
+    await watchForHangs(checks, isUp, kill, ended);
   }
 
   /** Observes the server, but stops waiting for it when the loop is woken, because a request to fence must not wait for a hanging server. */
   async observe(woken: Promise<void>): Promise<Observed> {
     const toBePrimary = this.#desired?.role === "primary";
     const toBeFenced = !toBePrimary && this.view.mayBeWritable;
-    const snapshot = toBeFenced ? undefined : await Promise.race([this.view.look(0), woken.then(() => undefined)]);
+    const snapshot = toBeFenced ? undefined : await Promise.race([this.view.read(0), woken.then(() => undefined)]);
     const isAlive = this.server.isAlive;
     const last = snapshot ?? this.view.last;
     this.follower.watchStreaming(snapshot?.streaming === true);
@@ -145,9 +145,9 @@ export class Database {
   }
 
   /** Checks for a pending in-place restore of this primary. */
-  async lookForRestore(): Promise<void> {
+  async checkForRestore(): Promise<void> {
     const isPrimary = (): boolean => this.#desired?.role === "primary";
-    if (!(await this.inPlace.look(() => this.view.session(), isPrimary))) return;
+    if (!(await this.inPlace.check(() => this.view.session(), isPrimary))) return;
     this.follower.reset();
     this.#loop.wake();
   }
@@ -286,14 +286,14 @@ export class Database {
     for (let tries = 0; tries < 100; tries += 1) {
       await sleep(5);
       signal.throwIfAborted();
-      if (this.#data.inEffect(settings, (await this.view.look(0))?.settingsRevision ?? "")) return;
+      if (this.#data.inEffect(settings, (await this.view.read(0))?.settingsRevision ?? "")) return;
     }
     throw new Error("the server didn't apply its new settings");
   }
 
   async #examineUpstream(signal: AbortSignal): Promise<void> {
     const upstream = this.#desired?.upstream;
-    const snapshot = await this.view.look(0);
+    const snapshot = await this.view.read(0);
     if (upstream === undefined || snapshot?.position === undefined)
       throw new Error("the server's WAL position isn't known yet");
     await this.follower.examine(upstream, snapshot.position, signal);
@@ -309,7 +309,7 @@ export class Database {
     await endApplicationSessions(session);
     await session.query("select pg_promote(false)");
     for (;;) {
-      const snapshot = await this.view.look(0);
+      const snapshot = await this.view.read(0);
       this.#throwIfCanceled(signal);
       if (snapshot?.inRecovery === false) break;
       if (performance.now() - began > PROMOTE_WITHIN_MS) throw new Error("the server didn't finish recovery in time");
@@ -332,7 +332,7 @@ export class Database {
       await prepareDatabase(client, this.#config);
       await prepareApplicationDatabase(client, this.#config, this.#runAs.binaries.major);
       if (this.#memory.current.promotionUnrecorded || (await promotionsOf(client)).length === 0) {
-        const timeline = (await this.view.look(0))?.timeline;
+        const timeline = (await this.view.read(0))?.timeline;
         if (timeline === undefined) throw new Error("the server doesn't respond");
         await recordPromotion(client, desired.term, this.#config.nodeName, timeline);
         this.#memory.save({ promotionUnrecorded: false });

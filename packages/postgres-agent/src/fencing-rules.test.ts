@@ -4,7 +4,7 @@ import { reasonToRefuse } from "./fencing-rules.ts";
 const clock = { id: "a", nowMs: 1000 };
 
 describe("a request", () => {
-  const desire = (role: "primary" | "standby" | "fenced", term: number, revision?: number) => ({
+  const setDesired = (role: "primary" | "standby" | "fenced", term: number, revision?: number) => ({
     role,
     term,
     ...(revision === undefined ? {} : { revision }),
@@ -25,7 +25,7 @@ describe("a request", () => {
     ["fenced", 5, { term: 5, revision: 0, followedTerm: 5 }, undefined],
     ["standby", 5, { term: 5, revision: 0, followedTerm: 5 }, undefined],
   ] as const)("%s in term %i with %j", (role, term, memory, answer) => {
-    expect(reasonToRefuse(desire(role, term), memory, clock)).toBe(answer);
+    expect(reasonToRefuse(setDesired(role, term), memory, clock)).toBe(answer);
   });
 
   it.each([
@@ -39,13 +39,13 @@ describe("a request", () => {
     ["primary", 4, 9, 3, "term 4 is outdated: the latest is 5"],
   ] as const)("%s in term %i, revision %j, after term 5, revision %i", (role, term, revision, latest, answer) => {
     const memory = { term: 5, revision: latest, followedTerm: -1 };
-    expect(reasonToRefuse(desire(role, term, revision), memory, clock)).toBe(answer);
+    expect(reasonToRefuse(setDesired(role, term, revision), memory, clock)).toBe(answer);
   });
 
   it("must have a valid lease on the agent's own clock", () => {
     const memory = { term: 5, revision: 0, followedTerm: -1 };
     const until = (untilMs: number, id = clock.id) =>
-      reasonToRefuse({ ...desire("primary", 5), writable: { clock: id, untilMs } }, memory, clock);
+      reasonToRefuse({ ...setDesired("primary", 5), writable: { clock: id, untilMs } }, memory, clock);
     expect(until(1000.5)).toBeUndefined();
     expect(until(993.5)).toBe("the lease expired 7 ms before the request arrived");
     expect(until(2000, "other")).toBe("the agent has restarted since the lease was issued");
@@ -53,7 +53,7 @@ describe("a request", () => {
 
   it("can't raise the term so far that all later requests would be refused (B2)", () => {
     const memory = { term: 5, revision: 0, followedTerm: -1 };
-    expect(reasonToRefuse(desire("standby", 2 ** 53 - 1), memory, clock)).toContain("check the register");
-    expect(reasonToRefuse(desire("standby", 400), memory, clock)).toBeUndefined();
+    expect(reasonToRefuse(setDesired("standby", 2 ** 53 - 1), memory, clock)).toContain("check the register");
+    expect(reasonToRefuse(setDesired("standby", 400), memory, clock)).toBeUndefined();
   });
 });

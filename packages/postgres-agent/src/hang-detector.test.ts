@@ -3,7 +3,7 @@ import { DISK_TICKS_MAX, FAILURES_MAX, HangDetector } from "./hang-detector.ts";
 
 async function lookTimes(detector: HangDetector, times: number): Promise<string | undefined> {
   let why: string | undefined;
-  for (let n = 0; n < times; n += 1) why = await detector.look();
+  for (let n = 0; n < times; n += 1) why = await detector.check();
   return why;
 }
 

@@ -33,7 +33,7 @@ export class HangDetector {
   }
 
   /** Returns why the server counts as hung, or undefined. Call it regularly while the server runs. */
-  async look(): Promise<string | undefined> {
+  async check(): Promise<string | undefined> {
     // Only one write at a time, because each blocks one of Node's few threads.
     this.#writing ??= this.#checks
       .write()
@@ -88,7 +88,7 @@ export async function watchForHangs(
 ): Promise<void> {
   const detector = new HangDetector(checks);
   while (!signal.aborted) {
-    const why = isUp() ? await detector.look() : undefined;
+    const why = isUp() ? await detector.check() : undefined;
     if (!isUp()) detector.forget();
     else if (why !== undefined) onHung(why);
     await sleep(EVERY_MS, undefined, { signal, ref: false }).catch(() => undefined);

@@ -9,7 +9,7 @@ export interface AgentApi {
   state(): Promise<DatabaseState>;
   ready(): Promise<boolean>;
   /** Returns why the request is refused, or undefined if it is accepted. */
-  desire(desired: DesiredDatabase): string | undefined;
+  setDesired(desired: DesiredDatabase): string | undefined;
 }
 
 const BODY_BYTES_MAX = 64 * 1024;
@@ -58,7 +58,7 @@ async function answer(agent: AgentApi, expected: readonly Buffer[], request: Inc
   if (body.status !== undefined) return [body.status, problem(body.reason)];
   const parsed = parseDesired(body.value);
   if (!parsed.ok) return [400, problem(...parsed.problems)];
-  const refused = agent.desire(parsed.desired);
+  const refused = agent.setDesired(parsed.desired);
   return refused === undefined ? [202, await agent.state()] : [409, problem(refused)];
 }
 

@@ -30,10 +30,11 @@ export async function ensureLogins(client: Client, config: AgentConfig): Promise
     await client.query(`grant ${escapeIdentifier(owner)} to ${escapeIdentifier(user)}`);
     await client.query(`alter role ${escapeIdentifier(user)} set role = ${escapeLiteral(owner)}`);
   }
-  const deputies = await client.query<{ name: string }>("select rolname as name from pg_roles where rolconfig @> $1", [
-    [`role=${owner}`],
-  ]);
-  for (const { name } of deputies.rows) {
+  const ownerRoles = await client.query<{ name: string }>(
+    "select rolname as name from pg_roles where rolconfig @> $1",
+    [[`role=${owner}`]],
+  );
+  for (const { name } of ownerRoles.rows) {
     if (!logins.some(({ user }) => user === name)) await ensureRole(client, name, "LOGIN", undefined);
   }
   for (const [name, { replication }] of Object.entries(config.options.roles ?? {}))

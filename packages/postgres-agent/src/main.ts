@@ -43,7 +43,7 @@ async function main(): Promise<void> {
   process.chdir(config.dataFolder);
 
   const api = createApi(
-    { state: () => agent.state(), ready: () => agent.ready(), desire: (desired) => agent.desire(desired) },
+    { state: () => agent.state(), ready: () => agent.ready(), setDesired: (desired) => agent.setDesired(desired) },
     () => [config.token, ...(config.others?.token === undefined ? [] : [config.others.token])],
     (error) => log.error({ error: String(error) }, "a request failed"),
   );

@@ -19,10 +19,10 @@ describe("the location of a primary's newest writes (A6)", () => {
   it("includes a standby once it has flushed a position from after commits started to wait", () => {
     const standby = new CatchUpDetector();
     // The first observation may be from before commits started to wait.
-    expect(standby.look("1", { position: 10n, onStandby: 10n })).toBe(false);
-    expect(standby.look("1", { position: 20n, onStandby: 15n })).toBe(false);
-    expect(standby.look("1", { position: 30n, onStandby: undefined })).toBe(false);
-    expect(standby.look("1", { position: 30n, onStandby: 20n })).toBe(true);
-    expect(standby.look("2", { position: 40n, onStandby: 40n })).toBe(false);
+    expect(standby.observe("1", { position: 10n, onStandby: 10n })).toBe(false);
+    expect(standby.observe("1", { position: 20n, onStandby: 15n })).toBe(false);
+    expect(standby.observe("1", { position: 30n, onStandby: undefined })).toBe(false);
+    expect(standby.observe("1", { position: 30n, onStandby: 20n })).toBe(true);
+    expect(standby.observe("2", { position: 40n, onStandby: 40n })).toBe(false);
   });
 });

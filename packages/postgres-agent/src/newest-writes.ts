@@ -38,7 +38,7 @@ export class CatchUpDetector {
   #mark: bigint | undefined;
 
   /** `waiting` identifies the period in which every commit has waited for a standby. */
-  look(waiting: string, { position, onStandby }: Positions): boolean {
+  observe(waiting: string, { position, onStandby }: Positions): boolean {
     if (this.#waiting !== waiting) {
       this.#waiting = waiting;
       this.#mark = undefined;

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { askCluster } from "./cluster-api.ts";
+import { callApiServer } from "./cluster-api.ts";
 import type { Log } from "./log.ts";
 
 /**
@@ -33,7 +33,7 @@ export function ownEndpoints(environment: NodeJS.ProcessEnv, address: string, lo
   const withdraw = async (signal: AbortSignal): Promise<void> => {
     while (!signal.aborted) {
       try {
-        const slice = await askCluster<Slice>(environment, "GET", path);
+        const slice = await callApiServer<Slice>(environment, "GET", path);
         const isHere = slice?.endpoints?.some(({ addresses }) => addresses.includes(address)) ?? false;
         if (!isHere) {
           if (signal === attempt.signal) isWithdrawn = !attempt.signal.aborted;
@@ -41,7 +41,7 @@ export function ownEndpoints(environment: NodeJS.ProcessEnv, address: string, lo
         }
         const { uid, resourceVersion } = slice?.metadata ?? {};
         // Delete only the version that was read, because the controller may have written another site's address since.
-        await askCluster(environment, "DELETE", path, {
+        await callApiServer(environment, "DELETE", path, {
           apiVersion: "v1",
           kind: "DeleteOptions",
           preconditions: { uid, resourceVersion },

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { DesiredDatabase } from "./contract.ts";
 import { plan, type Observed, type Step } from "./plan.ts";
 
-const desire = (role: DesiredDatabase["role"], more: Partial<DesiredDatabase> = {}): DesiredDatabase => ({
+const setDesired = (role: DesiredDatabase["role"], more: Partial<DesiredDatabase> = {}): DesiredDatabase => ({
   role,
   term: 1,
   syncStandbys: [],
@@ -29,89 +29,104 @@ describe("plan", () => {
   const table: readonly [string, DesiredDatabase | undefined, Observed, Step["kind"]][] = [
     ["no desired state yet", undefined, settledPrimary, "wait"],
 
-    ["primary of an empty folder in the first term", desire("primary"), empty, "initialize"],
-    ["primary of an empty folder in a later term: data was lost", desire("primary", { term: 2 }), empty, "wait"],
+    ["primary of an empty folder in the first term", setDesired("primary"), empty, "initialize"],
+    ["primary of an empty folder in a later term: data was lost", setDesired("primary", { term: 2 }), empty, "wait"],
     [
       "the same, and restored data replaces it",
-      desire("primary", { term: 2 }),
+      setDesired("primary", { term: 2 }),
       { ...empty, replaceable: true },
       "clone",
     ],
-    ["fenced without data, and restored data replaces it", desire("fenced"), { ...empty, replaceable: true }, "clone"],
+    [
+      "fenced without data, and restored data replaces it",
+      setDesired("fenced"),
+      { ...empty, replaceable: true },
+      "clone",
+    ],
     [
       "the same, with permission to create a new database",
-      desire("primary", { term: 2, initialize: true }),
+      setDesired("primary", { term: 2, initialize: true }),
       empty,
       "initialize",
     ],
     [
       "primary of an empty folder, without permission to create a database",
-      desire("primary", { initialize: false }),
+      setDesired("primary", { initialize: false }),
       empty,
       "wait",
     ],
-    ["primary that crashed", desire("primary"), { ...settledPrimary, server: "stopped" }, "start"],
-    ["primary that starts", desire("primary"), { ...settledPrimary, server: "starting" }, "wait"],
+    ["primary that crashed", setDesired("primary"), { ...settledPrimary, server: "stopped" }, "start"],
+    ["primary that starts", setDesired("primary"), { ...settledPrimary, server: "starting" }, "wait"],
     [
       "standby to be promoted, still following",
-      desire("primary"),
+      setDesired("primary"),
       { ...settledStandby, settingsInEffect: false },
       "configure",
     ],
-    ["standby to be promoted", desire("primary"), settledFenced, "promote"],
-    ["new primary without its roles", desire("primary"), { ...settledPrimary, prepared: false }, "prepare"],
-    ["primary whose standbys change", desire("primary"), { ...settledPrimary, settingsInEffect: false }, "configure"],
-    ["primary as desired", desire("primary"), settledPrimary, "settled"],
+    ["standby to be promoted", setDesired("primary"), settledFenced, "promote"],
+    ["new primary without its roles", setDesired("primary"), { ...settledPrimary, prepared: false }, "prepare"],
+    [
+      "primary whose standbys change",
+      setDesired("primary"),
+      { ...settledPrimary, settingsInEffect: false },
+      "configure",
+    ],
+    ["primary as desired", setDesired("primary"), settledPrimary, "settled"],
 
-    ["primary to be fenced", desire("fenced"), settledPrimary, "stop"],
-    ["primary to be fenced that does not answer", desire("fenced"), { ...settledPrimary, server: "starting" }, "stop"],
-    ["stopped primary to be fenced", desire("fenced"), { ...settledPrimary, server: "stopped" }, "enter-recovery"],
-    ["the same, marked for recovery", desire("fenced"), { ...settledFenced, server: "stopped" }, "start"],
-    ["standby to be fenced", desire("fenced"), { ...settledStandby, settingsInEffect: false }, "configure"],
-    ["standby to be fenced that still receives", desire("fenced"), { ...settledFenced, receiving: true }, "wait"],
+    ["primary to be fenced", setDesired("fenced"), settledPrimary, "stop"],
+    [
+      "primary to be fenced that does not answer",
+      setDesired("fenced"),
+      { ...settledPrimary, server: "starting" },
+      "stop",
+    ],
+    ["stopped primary to be fenced", setDesired("fenced"), { ...settledPrimary, server: "stopped" }, "enter-recovery"],
+    ["the same, marked for recovery", setDesired("fenced"), { ...settledFenced, server: "stopped" }, "start"],
+    ["standby to be fenced", setDesired("fenced"), { ...settledStandby, settingsInEffect: false }, "configure"],
+    ["standby to be fenced that still receives", setDesired("fenced"), { ...settledFenced, receiving: true }, "wait"],
     [
       "fenced with sessions of the application (A4, A7)",
-      desire("fenced"),
+      setDesired("fenced"),
       { ...settledFenced, hasForbiddenSessions: true },
       "end-sessions",
     ],
     [
       "former primary with sessions of the application (A13)",
-      desire("standby"),
+      setDesired("standby"),
       { ...settledStandby, hasForbiddenSessions: true },
       "end-sessions",
     ],
-    ["fenced as desired", desire("fenced"), settledFenced, "settled"],
-    ["fenced without data", desire("fenced"), empty, "wait"],
+    ["fenced as desired", setDesired("fenced"), settledFenced, "settled"],
+    ["fenced without data", setDesired("fenced"), empty, "wait"],
 
-    ["standby of an empty folder", desire("standby"), empty, "clone"],
-    ["primary to follow", desire("standby"), settledPrimary, "stop"],
-    ["old primary to follow", desire("standby"), { ...settledPrimary, server: "stopped" }, "enter-recovery"],
-    ["standby that crashed", desire("standby"), { ...settledStandby, server: "stopped" }, "start"],
-    ["standby that starts", desire("standby"), { ...settledStandby, server: "starting" }, "wait"],
+    ["standby of an empty folder", setDesired("standby"), empty, "clone"],
+    ["primary to follow", setDesired("standby"), settledPrimary, "stop"],
+    ["old primary to follow", setDesired("standby"), { ...settledPrimary, server: "stopped" }, "enter-recovery"],
+    ["standby that crashed", setDesired("standby"), { ...settledStandby, server: "stopped" }, "start"],
+    ["standby that starts", setDesired("standby"), { ...settledStandby, server: "starting" }, "wait"],
     [
       "standby with an unknown upstream, still following another",
-      desire("standby"),
+      setDesired("standby"),
       { ...settledStandby, settingsInEffect: false, upstream: { kind: "unknown", reason: "" } },
       "configure",
     ],
-    ["standby with an unknown upstream", desire("standby"), settledFenced, "examine-upstream"],
+    ["standby with an unknown upstream", setDesired("standby"), settledFenced, "examine-upstream"],
     [
       "standby whose upstream was refused",
-      desire("standby"),
+      setDesired("standby"),
       { ...settledFenced, upstream: { kind: "refuse", reason: "x" } },
       "examine-upstream",
     ],
     [
       "standby with an upstream that fits",
-      desire("standby"),
+      setDesired("standby"),
       { ...settledStandby, settingsInEffect: false },
       "configure",
     ],
-    ["diverged, running", desire("standby"), { ...settledFenced, upstream: diverged }, "stop"],
-    ["diverged, stopped", desire("standby"), { ...settledFenced, server: "stopped", upstream: diverged }, "clone"],
-    ["standby with slots of its past", desire("standby"), { ...settledStandby, prepared: false }, "prepare"],
-    ["standby as desired", desire("standby"), settledStandby, "settled"],
+    ["diverged, running", setDesired("standby"), { ...settledFenced, upstream: diverged }, "stop"],
+    ["diverged, stopped", setDesired("standby"), { ...settledFenced, server: "stopped", upstream: diverged }, "clone"],
+    ["standby with slots of its past", setDesired("standby"), { ...settledStandby, prepared: false }, "prepare"],
+    ["standby as desired", setDesired("standby"), settledStandby, "settled"],
   ];
   it.each(table)("%s", (_, desired, observed, kind) => {
     expect(plan(desired, observed).kind).toBe(kind);
@@ -127,7 +142,7 @@ describe("plan", () => {
               (bit) => either[(bits & bit) === 0 ? 1 : 0],
             ) as [boolean, boolean, boolean, boolean, boolean];
             const upstream = { kind, reason: "" };
-            const step = plan(desire(role, { upstream: { host: "h", port: 1 } }), {
+            const step = plan(setDesired(role, { upstream: { host: "h", port: 1 } }), {
               hasData,
               replaceable: false,
               server,

@@ -53,7 +53,7 @@ export class InPlaceRestore {
   }
 
   /** Call this while the primary serves. Resolves with true if it must stop for a restore. Never rejects. */
-  async look(session: () => Promise<Client>, isPrimary: () => boolean): Promise<boolean> {
+  async check(session: () => Promise<Client>, isPrimary: () => boolean): Promise<boolean> {
     this.#copiedAt = -Infinity;
     const offer = await findReplacement(this.#config);
     if (offer?.inPlaceOf === undefined) return false;

@@ -14,7 +14,7 @@ export class ServerView {
   readonly #log: Log;
   #session: Promise<Client> | undefined;
   #seen: { readonly snapshot: Snapshot; readonly at: number; readonly start: number } | undefined;
-  #looking: Promise<Snapshot | undefined> | undefined;
+  #pendingRead: Promise<Snapshot | undefined> | undefined;
   /** Number of the server start in which it was seen to have replayed all WAL on disk (observe.ts). */
   #readAllOfStart = -1;
   #promotionOfStart = -1;
@@ -46,11 +46,11 @@ export class ServerView {
   }
 
   /** Returns the server's state, at most `maxAgeMs` old, or undefined if it doesn't respond. Runs only one query at a time. */
-  async look(maxAgeMs = FRESH_MS): Promise<Snapshot | undefined> {
+  async read(maxAgeMs = FRESH_MS): Promise<Snapshot | undefined> {
     const { last } = this;
     if (last !== undefined && this.#seen !== undefined && performance.now() - this.#seen.at < maxAgeMs) return last;
-    this.#looking ??= this.#ask().finally(() => (this.#looking = undefined));
-    return await this.#looking;
+    this.#pendingRead ??= this.#ask().finally(() => (this.#pendingRead = undefined));
+    return await this.#pendingRead;
   }
 
   async #ask(): Promise<Snapshot | undefined> {

@@ -103,7 +103,7 @@ export class PostgresServer {
     await new Promise((resolve, reject) => child.once("spawn", resolve).once("error", reject));
     const pid = child.pid ?? 0;
     createInterface({ input: child.stderr }).on("line", (line) => this.#messages.take(line, performance.now()));
-    const watcher = watchOver(pid, this.#folder);
+    const watcher = startOrphanGuard(pid, this.#folder);
     const running: Running = { pid, stopping: false, killed: false, gone: this.#whenGone(child, watcher) };
     this.#running = running;
     this.#starts += 1;
@@ -190,7 +190,7 @@ export class PostgresServer {
  * Starts a shell process that stops the server if the agent is killed. Otherwise no process could fence the server. The shell reads from a pipe to the
  * agent: a line means that the server has stopped; if the pipe closes without one, the agent is gone, and the shell stops the server immediately.
  */
-function watchOver(pid: number, folder: string): ChildProcess {
+function startOrphanGuard(pid: number, folder: string): ChildProcess {
   const watcher = spawn("/bin/sh", ["-c", WATCH, "postgres-watcher", String(pid)], {
     cwd: join(folder, ".."),
     env: SERVER_ENVIRONMENT,

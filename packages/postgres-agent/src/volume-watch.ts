@@ -47,14 +47,14 @@ export class VolumeWatch {
 
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await this.look();
+      await this.check();
       await sleep(POLL_MS, undefined, { signal, ref: false }).catch(() => undefined);
     }
   }
 
-  async look(): Promise<void> {
+  async check(): Promise<void> {
     const { config, data, volume, log } = this.#parts;
-    const space = await volume.lookNow();
+    const space = await volume.measureNow();
     this.#setAside = await data.setAside();
     if (space === undefined) return;
     const sizeBytes = Math.min(space.totalBytes, config.volumeBytes ?? Infinity);
@@ -65,7 +65,7 @@ export class VolumeWatch {
       log.warn({ error: String(error) }, "the disk is nearly full, and deleting cursor files failed");
       return false;
     });
-    const stillMissingBytes = missing(hasDeleted ? await volume.lookNow() : space);
+    const stillMissingBytes = missing(hasDeleted ? await volume.measureNow() : space);
     if (stillMissingBytes <= 0) return;
     await this.#release(stillMissingBytes).catch((error: unknown) =>
       log.warn({ error: String(error) }, "the disk is nearly full, and dropping replication slots failed"),

@@ -12,16 +12,16 @@ afterEach(() => rm(folder, { recursive: true, force: true }));
 describe("Volume", () => {
   it("reads the size of a volume once for concurrent calls", async () => {
     const volume = new Volume(folder);
-    const [first, second] = await Promise.all([volume.look(), volume.look()]);
+    const [first, second] = await Promise.all([volume.measure(), volume.measure()]);
     expect(first?.freeBytes).toBeGreaterThan(0);
     expect(first?.totalBytes).toBeGreaterThanOrEqual(first?.freeBytes ?? Infinity);
     expect(second).toBe(first);
     await rm(folder, { recursive: true });
-    expect(await volume.look()).toBe(first);
+    expect(await volume.measure()).toBe(first);
   });
 
   it("returns nothing if the system doesn't report it", async () => {
-    expect(await new Volume(join(folder, "nowhere")).look()).toBeUndefined();
+    expect(await new Volume(join(folder, "nowhere")).measure()).toBeUndefined();
   });
 });
 

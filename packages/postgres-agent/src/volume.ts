@@ -17,7 +17,7 @@ export interface VolumeSpace {
 export class Volume {
   readonly #folder: string;
   #seen: { readonly space: VolumeSpace | undefined; readonly at: number } | undefined;
-  #looking: Promise<VolumeSpace | undefined> | undefined;
+  #pendingMeasurement: Promise<VolumeSpace | undefined> | undefined;
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -27,14 +27,14 @@ export class Volume {
    * Returns undefined if the system doesn't report the size. Runs at most one call per second and one at a time, because each call to a hanging disk blocks
    * a Node.js thread.
    */
-  async look(): Promise<VolumeSpace | undefined> {
+  async measure(): Promise<VolumeSpace | undefined> {
     if (this.#seen !== undefined && performance.now() - this.#seen.at < FRESH_MS) return this.#seen.space;
-    return await this.lookNow();
+    return await this.measureNow();
   }
 
-  async lookNow(): Promise<VolumeSpace | undefined> {
-    this.#looking ??= this.#ask().finally(() => (this.#looking = undefined));
-    return await this.#looking;
+  async measureNow(): Promise<VolumeSpace | undefined> {
+    this.#pendingMeasurement ??= this.#ask().finally(() => (this.#pendingMeasurement = undefined));
+    return await this.#pendingMeasurement;
   }
 
   async #ask(): Promise<VolumeSpace | undefined> {

@@ -38,7 +38,7 @@ export class WriteCopies {
     if (replayed !== undefined) void this.#write({ promotion, timeline, position: replayed });
     if (newestWritesAsPrimary(this.#memory.current.newestWrites, syncStandbys).length === syncStandbys.length)
       return true;
-    if (!this.#catchUp.look(period, { position, onStandby: onAll("flushPosition") })) return false;
+    if (!this.#catchUp.observe(period, { position, onStandby: onAll("flushPosition") })) return false;
     this.#memory.save({ newestWrites: syncStandbys });
     return true;
   }

@@ -25,8 +25,8 @@ export const staticProgram: StartSite = (self, ports) =>
     const [primary] = sites;
     const order = { term: 1, standbys: others(self) };
     if (self === primary)
-      await ports.database.desire({ ...order, role: "primary", syncStandbys: others(self) }, signal);
-    else await ports.database.desire(standbyOf(primary!, 1), signal);
+      await ports.database.setDesired({ ...order, role: "primary", syncStandbys: others(self) }, signal);
+    else await ports.database.setDesired(standbyOf(primary!, 1), signal);
   });
 
 /** A broken controller that promotes its site after a timeout, without a majority. Its commits wait for no standby. */
@@ -47,7 +47,7 @@ export const naiveProgram: StartSite = (self, ports) => {
       primary = self;
     }
     const asPrimary = { role: "primary", term, syncStandbys: [], standbys: others(self) } as const;
-    await ports.database.desire(primary === self ? asPrimary : standbyOf(primary, term), signal);
+    await ports.database.setDesired(primary === self ? asPrimary : standbyOf(primary, term), signal);
   });
 };
 
@@ -94,7 +94,7 @@ export const loadProgram: StartSite = (self, ports) => {
     bound.abort();
     await asked;
     const order = { role: "primary", term: 1, syncStandbys: others(self), standbys: others(self) } as const;
-    await ports.database.desire(order, signal);
+    await ports.database.setDesired(order, signal);
   });
 };
 

@@ -9,8 +9,8 @@ it("reports what this site's own voter accepts, decided or not, and continues af
   const stop = new AbortController();
   const heard: unknown[] = [];
   const log: string[] = [];
-  const tell = (line: string) => void log.push(line);
-  const errors = new ErrorLog("following", { info: tell, warn: tell });
+  const logProgress = (line: string) => void log.push(line);
+  const errors = new ErrorLog("following", { info: logProgress, warn: logProgress });
   // The value is passed on unchanged.
   const onValue = (value: unknown) => heard.push((value as Note).text);
   const following = followOwnVoter(voters, SEATTLE, STORE, onValue, stop.signal, errors);

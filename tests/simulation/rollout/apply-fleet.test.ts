@@ -54,7 +54,7 @@ const planAll = (texts: readonly string[]): Promise<readonly SitePlan[]> =>
 /** `meanwhile` runs once the first site is healthy and soaks. */
 async function applyPlans(plans: readonly SitePlan[], meanwhile?: () => void): Promise<readonly SiteResult[]> {
   const options = { clock, signal, by: "alice", newestElsewhere: 0, timeoutMs: 60_000, wait: true, soakMs: 30_000 };
-  const applied = applyFleet(plans, { ...options, prepare: () => Promise.resolve(), tell: () => undefined });
+  const applied = applyFleet(plans, { ...options, prepare: () => Promise.resolve(), logProgress: () => undefined });
   // It may reject while the clock moves.
   applied.catch(() => undefined);
   await clock.advance(1_000);
@@ -233,7 +233,7 @@ it("brings cluster add-ons first, and leaves the application as it is where one 
     } as const;
     const plan = await observeSite(site, signal);
     const options = { clock, signal, by: "alice", newestElsewhere: 0, timeoutMs: 60_000, wait: true, soakMs: 0 };
-    const applied = applyFleet([plan], { ...options, prepare: () => Promise.resolve(), tell: () => undefined });
+    const applied = applyFleet([plan], { ...options, prepare: () => Promise.resolve(), logProgress: () => undefined });
     await clock.advance(600_000);
     const [result] = await applied;
     const { apiVersion, kind, metadata } = greeting;

@@ -64,8 +64,8 @@ async function migrate(
   const sites = sitesWith(release);
   const pending = await findPendingMigrations(sites, signal);
   if (pending.length === 0) return undefined;
-  const tell = (site: string, text: string) => void told.push(`${site}: ${text}`);
-  const ended = runMigrations(pending, sites, { clock, signal: stop, timeoutMs: 60_000, by: "alice", tell });
+  const logProgress = (site: string, text: string) => void told.push(`${site}: ${text}`);
+  const ended = runMigrations(pending, sites, { clock, signal: stop, timeoutMs: 60_000, by: "alice", logProgress });
   ended.catch(() => undefined);
   await clock.advance(2_000);
   return { ended };

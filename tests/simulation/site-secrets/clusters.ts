@@ -47,7 +47,7 @@ export class FleetClusters {
 
   rotate(options: Partial<RotateSecretsOptions>, killAt = Infinity): Promise<void> {
     const stores = this.fleet.stores.filter((store): store is PostgresqlStore => store.engine === "postgresql");
-    const defaults = { stores, scope: "all", logins: true, stepTimeoutMs: 1, tell: () => undefined } as const;
+    const defaults = { stores, scope: "all", logins: true, stepTimeoutMs: 1, logProgress: () => undefined } as const;
     return rotateSecrets(this.sites(killAt), { ...this.#ports, ...defaults, ...options });
   }
 

@@ -7,7 +7,7 @@ import { type Item, leaderboard } from "../ratings.ts";
 import { DatabaseUnavailable, type RatingsRepository, type WriteOutcome } from "../repository/contract.ts";
 import { type Parsed, parseIdempotencyKey, parseItem, parseRatings } from "./bodies.ts";
 import { BodyTooLarge, readBody } from "./body.ts";
-import { answer, badRequest, type Reply, text, tryAgain } from "./envelope.ts";
+import { answer, badRequest, type Reply, text, retryLater } from "./envelope.ts";
 import { type Call, matcher, type Route } from "./routes.ts";
 
 export interface Parts {
@@ -80,9 +80,9 @@ export function createApplication(parts: Parts): (request: IncomingMessage, resp
       case "saved":
         return answer("ok", payload);
       case "not-saved":
-        return tryAgain(`not saved: ${outcome.reason}. Please try again`, { outcome: "not-saved" });
+        return retryLater(`not saved: ${outcome.reason}. Please try again`, { outcome: "not-saved" });
       case "unknown":
-        return tryAgain(
+        return retryLater(
           `we don't know whether this was saved: ${outcome.reason}. Please try again with the same Idempotency-Key`,
           {
             outcome: "unknown",
@@ -149,7 +149,7 @@ export function createApplication(parts: Parts): (request: IncomingMessage, resp
       return answer(`the body is larger than ${bodyBytesMax} bytes`, null, 413, { Connection: "close" });
     if (error instanceof DatabaseUnavailable) {
       if (error.schemaMissing) parts.onSchemaMissing();
-      return tryAgain(`ratings can't be read now: ${error.message}`, null);
+      return retryLater(`ratings can't be read now: ${error.message}`, null);
     }
     // The message comes from us, or from the database about a statement. It never contains parameters or personal data.
     const { name, message, stack } = error instanceof Error ? error : new Error(String(error));

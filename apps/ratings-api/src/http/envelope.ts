@@ -26,6 +26,6 @@ export function badRequest(problems: readonly string[]): Reply {
 }
 
 /** A temporary error: the response says when to try again. */
-export function tryAgain(message: string, payload: unknown): Reply {
+export function retryLater(message: string, payload: unknown): Reply {
   return answer(message, payload, 503, { "Retry-After": "1" });
 }

@@ -1,8 +1,8 @@
 import { api, type Item, type Reply, type Standing } from "./api.ts";
-import { afterLook, afterRating, connecting, type Connection } from "./connection.ts";
+import { afterPoll, afterRating, connecting, type Connection } from "./connection.ts";
 import { find } from "./elements.ts";
 import { Leaderboard } from "./leaderboard.ts";
-import { nextLookMs } from "./pacing.ts";
+import { nextPollMs } from "./pacing.ts";
 import { RatingCard } from "./rating-card.ts";
 import { rowsOf, sentence } from "./standings.ts";
 
@@ -12,31 +12,31 @@ let connection: Connection = connecting;
 let standings: readonly Standing[] | undefined;
 let headed = false;
 let timer: number | undefined;
-let looking = false;
+let polling = false;
 
 /** Loads missing data and the leaderboard from the API, then schedules the next update. */
-async function look(): Promise<void> {
-  if (looking) return;
-  looking = true;
+async function poll(): Promise<void> {
+  if (polling) return;
+  polling = true;
   clearTimeout(timer);
   try {
     const [items, rated] = await Promise.all([cards.size === 0 ? api.items() : undefined, api.standings()]);
     if (items?.kind === "ok") showItems(items.value);
     if (rated.kind === "ok") standings = rated.value;
     const failed = items === undefined || items.kind === "ok" ? undefined : items;
-    showConnection(afterLook(connection, failed ?? rated));
+    showConnection(afterPoll(connection, failed ?? rated));
     showStandings();
     if (!headed && connection.state === "live") await showHead();
   } finally {
-    looking = false;
-    if (!document.hidden) timer = setTimeout(() => void look(), nextLookMs(connection.failures, Math.random()));
+    polling = false;
+    if (!document.hidden) timer = setTimeout(() => void poll(), nextPollMs(connection.failures, Math.random()));
   }
 }
 
 async function send(item: Item, stars: number, key: string): Promise<Reply<unknown>> {
   const reply = await api.rate(item._id, stars, key);
   showConnection(afterRating(connection, reply));
-  void look();
+  void poll();
   return reply;
 }
 
@@ -94,7 +94,7 @@ function showConnection(next: Connection): void {
 // Pauses while the page is hidden, and updates immediately when it is visible or online again.
 document.addEventListener("visibilitychange", () => {
   if (document.hidden) clearTimeout(timer);
-  else void look();
+  else void poll();
 });
-addEventListener("online", () => void look());
-void look();
+addEventListener("online", () => void poll());
+void poll();

@@ -15,8 +15,8 @@ export interface Connection {
 export const connecting: Connection = { state: "connecting", site: null, moves: 0, failures: 0, problem: "" };
 
 /** Updates the connection after a request to the API. */
-export function afterLook(before: Connection, reply: Reply<unknown>): Connection {
-  const { state, site, problem } = judge(before, reply);
+export function afterPoll(before: Connection, reply: Reply<unknown>): Connection {
+  const { state, site, problem } = classify(before, reply);
   const moved = site !== null && before.site !== null && site !== before.site;
   return {
     state,
@@ -33,7 +33,7 @@ export function afterRating(before: Connection, reply: Reply<unknown>): Connecti
   return { ...before, site: reply.site, moves: before.moves + (before.site === null ? 0 : 1) };
 }
 
-function judge(before: Connection, reply: Reply<unknown>): Pick<Connection, "state" | "site" | "problem"> {
+function classify(before: Connection, reply: Reply<unknown>): Pick<Connection, "state" | "site" | "problem"> {
   switch (reply.kind) {
     case "ok":
       return { state: "live", site: reply.site, problem: "" };

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { askForBackup } from "./backup-status.ts";
+import { sendBackupRequest } from "./backup-status.ts";
 import { SimulatedPlaces } from "./testing/simulated-places.ts";
 
 async function ask(timeoutMs: number) {
@@ -8,9 +8,12 @@ async function ask(timeoutMs: number) {
   const reference = { apiVersion: "v1", kind: "ConfigMap", namespace: "ratings", name: "ratings-db-backups" };
   const stored = async () =>
     ((await places.cluster("seattle").get(reference))?.["data"] as Record<string, string>)["request.json"];
-  const failure = askForBackup(places.places[0]!, "ratings-db", { kind: "restore", inPlace: true }, timeoutMs).catch(
-    String,
-  );
+  const failure = sendBackupRequest(
+    places.places[0]!,
+    "ratings-db",
+    { kind: "restore", inPlace: true },
+    timeoutMs,
+  ).catch(String);
   return { stored, failure };
 }
 

@@ -5,8 +5,8 @@ import { backupNames } from "../core/cluster-objects/index.ts";
 import type { Fleet, PostgresqlStore } from "../core/spec/index.ts";
 import { ClusterError } from "../ports/index.ts";
 import type { BackupAnswer, BackupRequest, BackupStatus, KubernetesObject } from "../ports/index.ts";
-import { lostSite, noneResponds, withCluster } from "./ask-sites.ts";
-import type { LostSite } from "./ask-sites.ts";
+import { lostSite, noSiteRespondsError, withCluster } from "./read-site-statuses.ts";
+import type { LostSite } from "./read-site-statuses.ts";
 import { interruptible } from "./interruptible.ts";
 import type { FleetPlaces, Place } from "./site-clusters.ts";
 
@@ -17,7 +17,7 @@ export interface SiteBackups {
   readonly lost?: LostSite;
 }
 
-const LOOK_MS = 250;
+const POLL_MS = 250;
 const TRIES = 10;
 /** A request expires if the backup program hasn't started it in this time, in case this command can't withdraw it. */
 const START_WITHIN_MS = 600_000;
@@ -98,10 +98,10 @@ function statusOf(configMap: KubernetesObject): BackupStatus | undefined {
 }
 
 /** Sends a request to a site's backup program, and waits until it succeeds or fails. After a timeout or Ctrl-C, withdraws the request, so that it can't start later. */
-export async function askForBackup(
+export async function sendBackupRequest(
   place: Place,
   store: string,
-  wish: Omit<BackupRequest, "id" | "startBy">,
+  request: Omit<BackupRequest, "id" | "startBy">,
   timeoutMs: number,
 ): Promise<Answered> {
   const id = randomUUID();
@@ -109,7 +109,11 @@ export async function askForBackup(
   const ask = async (signal: AbortSignal): Promise<Answered> => {
     try {
       await put(place, store, (_, now) =>
-        JSON.stringify({ ...wish, id, startBy: new Date(now + START_WITHIN_MS).toISOString() } satisfies BackupRequest),
+        JSON.stringify({
+          ...request,
+          id,
+          startBy: new Date(now + START_WITHIN_MS).toISOString(),
+        } satisfies BackupRequest),
       );
       return await untilAnswered(place, store, id, timeoutMs, signal);
     } catch (error) {
@@ -134,23 +138,23 @@ async function untilAnswered(
   signal: AbortSignal,
 ): Promise<Answered> {
   const began = performance.now();
-  let patienceMs = Math.min(timeoutMs, START_WITHIN_MS);
+  let waitMs = Math.min(timeoutMs, START_WITHIN_MS);
   let lost = silent(place, "its backup program doesn't respond");
-  while (performance.now() - began < patienceMs) {
+  while (performance.now() - began < waitMs) {
     try {
       const status = statusOf(await getConfigMap(place, store));
       const answer = status?.answer;
       if (status && answer?.id === id) {
         if (answer.state !== "accepted") return { answer, status };
-        patienceMs = timeoutMs;
+        waitMs = timeoutMs;
         lost = { site: place.name, state: "unreachable", reason: "its backup program is still working on the request" };
       }
     } catch (error) {
       lost = lostSite(place.name, error);
     }
-    await sleep(LOOK_MS, undefined, { signal });
+    await sleep(POLL_MS, undefined, { signal });
   }
-  throw noneResponds([lost]);
+  throw noSiteRespondsError([lost]);
 }
 
 /** Changes the stored request. `now` is the time on the cluster's clock, because this machine's may differ. */
@@ -166,11 +170,11 @@ async function put(place: Place, store: string, change: (stored: string, now: nu
     } catch (error) {
       // The write conflicted with a status update from the backup program.
       const isConflict = error instanceof ClusterError && error.code === "conflict";
-      if (!isConflict || tries >= TRIES) throw noneResponds([lostSite(place.name, error)]);
+      if (!isConflict || tries >= TRIES) throw noSiteRespondsError([lostSite(place.name, error)]);
     }
   }
 }
 
 export function noBackupStatus(reports: readonly SiteBackups[]): Error {
-  return noneResponds(reports.flatMap(({ lost }) => lost ?? []));
+  return noSiteRespondsError(reports.flatMap(({ lost }) => lost ?? []));
 }

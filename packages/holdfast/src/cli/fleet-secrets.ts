@@ -5,7 +5,7 @@ import { realClock } from "../adapters/system/index.ts";
 import { HoldfastError } from "../base/index.ts";
 import { supplySecrets } from "../site-secrets/index.ts";
 import type { SecretsSite, WrittenSecret } from "../site-secrets/index.ts";
-import { describeError } from "./ask-sites.ts";
+import { describeError } from "./read-site-statuses.ts";
 import type { FleetPlaces } from "./site-clusters.ts";
 
 /** Connects to every site of the fleet. A site that can't be reached has no cluster. Rejects if a context points to a cluster of another fleet. */

@@ -4,7 +4,7 @@ import type { Effect, ObjectChange, ShownField } from "../core/rollout/index.ts"
 import { isUpToDate } from "../rollout/index.ts";
 import type { SitePlan } from "../rollout/index.ts";
 import type { LeftAddon } from "./addons.ts";
-import type { LostSite } from "./ask-sites.ts";
+import type { LostSite } from "./read-site-statuses.ts";
 import type { ObservedFleet } from "./target-sites.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -99,11 +99,11 @@ const FOLLOWING = new Set(["holdfast.dev/config-digest", "app.kubernetes.io/vers
 /** Shows the names of changed fields without their paths. */
 function summarize(fields: readonly ShownField[]): string | undefined {
   if (fields.length === 0) return undefined;
-  const telling = fields.filter(({ name, path }) => !FOLLOWING.has(name) && !path.endsWith(".configMapRef.name"));
-  const [only, second] = telling;
+  const significant = fields.filter(({ name, path }) => !FOLLOWING.has(name) && !path.endsWith(".configMapRef.name"));
+  const [only, second] = significant;
   if (only === undefined) return "its configuration changed";
   if (second === undefined && isShort(only.from) && isShort(only.to)) return `${only.name} ${values(only)}`;
-  const [first, ...others] = new Set(telling.map(({ name }) => name));
+  const [first, ...others] = new Set(significant.map(({ name }) => name));
   return [first, ...others.slice(0, 2), ...(others.length > 2 ? [`${others.length - 2} more`] : [])].join(", ");
 }
 

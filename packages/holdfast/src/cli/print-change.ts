@@ -1,4 +1,4 @@
-import type { ChangeReport } from "./ask-for-change.ts";
+import type { ChangeReport } from "./request-change.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Prints the result of a request, and sets the exit code. */
@@ -11,8 +11,8 @@ export function printChange(report: ChangeReport, format: "text" | "json", termi
   }
   const { outColors: c } = terminal;
   const mark = state === "done" ? c.green("✓") : c.red("✗");
-  const told = state === "done" ? message : `${state}: ${message}`;
-  terminal.out(`${mark} ${c.bold(store)}: ${told}\n`);
+  const text = state === "done" ? message : `${state}: ${message}`;
+  terminal.out(`${mark} ${c.bold(store)}: ${text}\n`);
   if (tookMs !== undefined)
     terminal.out(
       c.dim(`  It accepts writes again. Writes were interrupted for at most ${(tookMs / 1000).toFixed(1)} s.\n`),

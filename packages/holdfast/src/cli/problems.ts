@@ -9,7 +9,7 @@ export type SourceReader = (file: string) => readonly string[] | undefined;
 
 const WIDEST_LINE = 160;
 /** Characters of a line to scan for secrets. Enough for a secret that starts in the visible part. */
-const LONGEST_LOOKED_AT = 4_000;
+const SCAN_LENGTH_MAX = 4_000;
 
 /**
  * Formats diagnostics with their source lines:
@@ -125,7 +125,7 @@ function hideValue(line: string, at: SourcePosition): string {
 
 /** Prepares a source line for display: masks secrets, removes control characters, and shortens long lines. */
 function shown(line: string, widest: number): string {
-  const masked = visible(maskSecrets(line.slice(0, LONGEST_LOOKED_AT)));
+  const masked = visible(maskSecrets(line.slice(0, SCAN_LENGTH_MAX)));
   return masked.length > widest ? `${masked.slice(0, widest)}…` : masked;
 }
 

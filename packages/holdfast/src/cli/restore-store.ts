@@ -3,9 +3,15 @@ import { HoldfastError } from "../base/index.ts";
 import { backupNames } from "../core/cluster-objects/index.ts";
 import type { SiteName } from "../core/spec/index.ts";
 import type { BackupRequest } from "../ports/index.ts";
-import { reportsOf } from "./ask-for-change.ts";
-import { askSites } from "./ask-sites.ts";
-import { askForBackup, backedUpStore, noBackupStatus, placesWithBackups, readSiteBackups } from "./backup-status.ts";
+import { reportsOf } from "./request-change.ts";
+import { readSiteStatuses } from "./read-site-statuses.ts";
+import {
+  sendBackupRequest,
+  backedUpStore,
+  noBackupStatus,
+  placesWithBackups,
+  readSiteBackups,
+} from "./backup-status.ts";
 import type { SiteBackups } from "./backup-status.ts";
 import type { FleetPlaces } from "./site-clusters.ts";
 import type { Terminal } from "./terminal.ts";
@@ -23,14 +29,14 @@ export const RESTORE_TIMEOUT_MS = 3_600_000;
 export async function restoreStore(
   { fleet, places }: FleetPlaces,
   name: string,
-  { site, end = false, replaceLost = false, timeout = RESTORE_TIMEOUT_MS, ...wish }: RestoreOptions,
+  { site, end = false, replaceLost = false, timeout = RESTORE_TIMEOUT_MS, ...restoreOptions }: RestoreOptions,
   terminal: Terminal,
 ): Promise<void> {
-  const { toTime, inPlace = false } = wish;
+  const { toTime, inPlace = false } = restoreOptions;
   const reports = await readSiteBackups(name, placesWithBackups(fleet, backedUpStore(fleet, name), places));
   // The other sites copy the data from the primary in the register.
   const primary =
-    replaceLost || inPlace ? newestReport(reportsOf(name, await askSites(places)))?.store.primary : undefined;
+    replaceLost || inPlace ? newestReport(reportsOf(name, await readSiteStatuses(places)))?.store.primary : undefined;
   const { place } = choose(
     reports,
     fleet.backups.find(({ store }) => store === name)?.targets ?? [],
@@ -38,8 +44,8 @@ export async function restoreStore(
     end,
   );
   if (!end) terminal.err(`  ${place.name}: restoring ${name}${toTime === undefined ? "" : ` to ${toTime}`}\n`);
-  const request = { kind: end ? "end-restored" : "restore", ...wish, replacesLost: replaceLost } as const;
-  const { answer } = await askForBackup(place, name, request, timeout);
+  const request = { kind: end ? "end-restored" : "restore", ...restoreOptions, replacesLost: replaceLost } as const;
+  const { answer } = await sendBackupRequest(place, name, request, timeout);
   terminal.out(`${place.name}: ${answer.message}\n`);
   if (answer.state === "failed") terminal.exitWith(1);
   if (answer.state === "failed" || end) return;

@@ -91,7 +91,7 @@ export async function rollOut(
       timeoutMs: timeout,
       wait,
       prepare,
-      tell: (site, text) => {
+      logProgress: (site, text) => {
         if (isText) terminal.err(`  ${site}: ${text}\n`);
       },
     }),

@@ -9,12 +9,12 @@ import type { Fleet } from "../core/spec/index.ts";
 import { withOneController } from "../lab/index.ts";
 import { ClusterError } from "../ports/index.ts";
 import type { Manifest } from "../ports/index.ts";
-import { findPendingMigrations, isMigration, observeSite, readRevisions, requireAnswer } from "../rollout/index.ts";
+import { findPendingMigrations, isMigration, observeSite, readRevisions, requireResponse } from "../rollout/index.ts";
 import type { MigrationSite, PendingMigration, SitePlan, TargetSite } from "../rollout/index.ts";
 import { addonLoader, findLeftAddons, missingAddonCertificates } from "./addons.ts";
 import type { LeftAddon } from "./addons.ts";
-import { lostSite, noneResponds } from "./ask-sites.ts";
-import type { LostSite } from "./ask-sites.ts";
+import { lostSite, noSiteRespondsError } from "./read-site-statuses.ts";
+import type { LostSite } from "./read-site-statuses.ts";
 import { addFileArgument } from "./file-argument.ts";
 import type { WrittenSecret } from "../site-secrets/index.ts";
 import { makeFleetSecrets } from "./fleet-secrets.ts";
@@ -73,7 +73,7 @@ export async function findTargets(
       const addons = await addonsOf(place);
       try {
         const cluster = await connect(ANSWER_MS);
-        await requireAnswer(cluster, AbortSignal.timeout(ANSWER_MS));
+        await requireResponse(cluster, AbortSignal.timeout(ANSWER_MS));
         return {
           name,
           role,
@@ -93,7 +93,7 @@ export async function findTargets(
   const reachable = found.filter((each) => "cluster" in each);
   const unreachable = found.filter((each) => "reason" in each);
   if (reachable.length > 0) return { reachable, unreachable };
-  throw noneResponds(unreachable);
+  throw noSiteRespondsError(unreachable);
 }
 
 /** Rejects cron jobs that follow the primary of an operator-managed store, because they would never run. */

@@ -56,8 +56,8 @@ const COLUMNS_MIN = 60;
 
 /** COLUMNS (POSIX) overrides the terminal's width. The width is read each time, because a window can change. */
 function columnsOf(stream: NodeJS.WriteStream): number {
-  const told = /^[1-9]\d{0,4}$/.exec(process.env["COLUMNS"] ?? "")?.[0];
-  const columns = told === undefined ? (stream.isTTY ? stream.columns : Infinity) : Number(told);
+  const configured = /^[1-9]\d{0,4}$/.exec(process.env["COLUMNS"] ?? "")?.[0];
+  const columns = configured === undefined ? (stream.isTTY ? stream.columns : Infinity) : Number(configured);
   return Math.max(COLUMNS_MIN, columns);
 }
 

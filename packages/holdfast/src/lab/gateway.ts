@@ -133,16 +133,16 @@ export class Gateway {
         setHost: false,
       });
       let connected = false;
-      const patience = setTimeout(() => upstream.destroy(new Error("can't be reached")), CONNECT_TIMEOUT_MS);
+      const timer = setTimeout(() => upstream.destroy(new Error("can't be reached")), CONNECT_TIMEOUT_MS);
       const onConnect = (): void => {
         connected = true;
-        clearTimeout(patience);
+        clearTimeout(timer);
       };
       upstream.on("socket", (socket) => (socket.connecting ? socket.once("connect", onConnect) : onConnect()));
       upstream.setTimeout(ANSWER_TIMEOUT_MS, () => upstream.destroy(new Error("doesn't respond")));
       upstream.on("response", (response) => resolve({ kind: "answered", response }));
       upstream.on("error", (error) => {
-        clearTimeout(patience);
+        clearTimeout(timer);
         const reason = error.message;
         resolve(
           connected

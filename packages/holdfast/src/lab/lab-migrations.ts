@@ -45,7 +45,7 @@ export class LabMigrations {
       signal: this.#signal,
       timeoutMs,
       by: "holdfast lab up",
-      tell: (site, text) => {
+      logProgress: (site, text) => {
         lines.push(text);
         onEvent(`${site}: ${text}`);
       },

@@ -22,7 +22,7 @@ import { SiteProcess } from "./site-process.ts";
 import { releaseStateFolder } from "./state-folder.ts";
 import type { StateFolder } from "./state-folder.ts";
 import type { LabStatus } from "./status.ts";
-import { tellStoreEvents } from "./store-events.ts";
+import { reportStoreEvents } from "./store-events.ts";
 import { makeRunnable } from "./stand-ins.ts";
 import { LabMigrations } from "./lab-migrations.ts";
 import { supplySite } from "./supply-site.ts";
@@ -120,7 +120,7 @@ export class Lab {
     this.#readyAfterMs = Math.round(performance.now() - began);
     const ready = this.#options.empty ? "the empty clusters are ready" : `ready: ${this.#url}`;
     this.#event(`${ready}, after ${seconds(this.#readyAfterMs)}`);
-    tellStoreEvents(
+    reportStoreEvents(
       () => this.status().stores,
       (text) => this.#event(text),
       this.#stop.signal,

@@ -3,7 +3,7 @@ import type { Server, Socket } from "node:net";
 import { once } from "node:events";
 
 /** Event loop turns needed to detect a closed connection: one for the data, one for EOF, and spare turns for more data. */
-const TURNS_TO_SEE_AN_END = 4;
+const TURNS_TO_DETECT_CLOSE = 4;
 
 /** One direction of one port of a link: forwards connections from `listen` to `target`. */
 export interface LinkRoute {
@@ -112,7 +112,7 @@ class Pair {
     const onData = (chunk: Buffer) => chunks.push(chunk);
     const onEnd = () => (seen.end = true);
     near.on("data", onData).on("end", onEnd).resume();
-    for (let turn = 0; turn < TURNS_TO_SEE_AN_END; turn += 1) await new Promise((resolve) => setImmediate(resolve));
+    for (let turn = 0; turn < TURNS_TO_DETECT_CLOSE; turn += 1) await new Promise((resolve) => setImmediate(resolve));
     near.off("data", onData).off("end", onEnd).pause();
     if (seen.end || near.destroyed) {
       this.destroy();

@@ -16,7 +16,7 @@ export interface ObservedSite {
 
 export function siteStatus({ plan, process, observer }: ObservedSite): SiteStatus {
   // Ignores the last report of a site that isn't running.
-  const said = process.state === "running" ? observer : undefined;
+  const liveObserver = process.state === "running" ? observer : undefined;
   return {
     name: plan.name,
     role: plan.role,
@@ -25,9 +25,9 @@ export function siteStatus({ plan, process, observer }: ObservedSite): SiteStatu
     ...(plan.role === "site" ? { ingress: `${plan.externalAddress}:${publishedPort(80)}` } : {}),
     kubeconfig: process.kubeconfig,
     folder: process.folder,
-    pods: said?.pods ?? [],
+    pods: liveObserver?.pods ?? [],
     verdicts: Object.fromEntries(
-      Object.entries(said?.controller?.verdicts ?? {}).map(([site, { state }]) => [site, state]),
+      Object.entries(liveObserver?.controller?.verdicts ?? {}).map(([site, { state }]) => [site, state]),
     ),
   };
 }

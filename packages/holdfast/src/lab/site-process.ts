@@ -61,7 +61,7 @@ export class SiteProcess {
 
   /** Resolves when the site's API responds. */
   async start(): Promise<void> {
-    this.#become("starting");
+    this.#setState("starting");
     const log = openSync(this.logFile, "a", 0o600);
     const child = spawn(
       process.execPath,
@@ -79,43 +79,43 @@ export class SiteProcess {
     (child.stdio[3] as Writable).on("error", () => undefined);
     child.on("exit", (code, signal) => {
       if (this.#process === child && (this.#state === "running" || this.#state === "frozen"))
-        void this.#endedByItself(signal ?? `exit code ${code ?? "?"}`);
+        void this.#onUnexpectedExit(signal ?? `exit code ${code ?? "?"}`);
     });
     await this.#untilReady(child);
-    this.#become("running");
+    this.#setState("running");
   }
 
   async kill(): Promise<void> {
-    this.#become("down");
+    this.#setState("down");
     await killAll(this.folder);
   }
 
   async freeze(): Promise<void> {
     await signalAll(this.folder, "SIGSTOP");
-    this.#become("frozen");
+    this.#setState("frozen");
   }
 
   async thaw(): Promise<void> {
     await signalAll(this.folder, "SIGCONT");
-    this.#become("running");
+    this.#setState("running");
   }
 
   /** Stop the pods, too: without their cluster they would run unmanaged and keep their ports. */
-  async #endedByItself(how: string): Promise<void> {
+  async #onUnexpectedExit(how: string): Promise<void> {
     this.#onError(`its cluster stopped unexpectedly (${how}); see its log: ${this.logFile}`);
     await this.kill();
   }
 
-  #become(state: SiteState): void {
+  #setState(state: SiteState): void {
     this.#state = state;
     this.#since = new Date();
   }
 
   async #untilReady(child: ChildProcess): Promise<void> {
     const failure = await new Promise<string | undefined>((resolve) => {
-      const patience = setTimeout(() => resolve(`isn't ready after ${READY_TIMEOUT_MS / 1000} s`), READY_TIMEOUT_MS);
+      const timer = setTimeout(() => resolve(`isn't ready after ${READY_TIMEOUT_MS / 1000} s`), READY_TIMEOUT_MS);
       const settle = (reason: string | undefined): void => {
-        clearTimeout(patience);
+        clearTimeout(timer);
         resolve(reason);
       };
       child.once("error", (error) => settle(error.message));

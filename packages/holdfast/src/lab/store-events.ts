@@ -1,16 +1,16 @@
 import type { StoreStatus } from "./status.ts";
 
-const LOOK_MS = 100;
+const POLL_MS = 100;
 
 /** Reports every change of a store's primary or durability until the signal aborts. */
-export function tellStoreEvents(
-  look: () => readonly StoreStatus[],
-  tell: (text: string) => void,
+export function reportStoreEvents(
+  readStores: () => readonly StoreStatus[],
+  logProgress: (text: string) => void,
   signal: AbortSignal,
 ): void {
   const events = new StoreEvents();
-  events.next(look());
-  const timer = setInterval(() => events.next(look()).forEach(tell), LOOK_MS);
+  events.next(readStores());
+  const timer = setInterval(() => events.next(readStores()).forEach(logProgress), POLL_MS);
   signal.addEventListener("abort", () => clearInterval(timer), { once: true });
 }
 
@@ -30,17 +30,17 @@ export class StoreEvents {
       const { name, term, phase, durability } = store;
       const before = this.#known.get(name);
       if (term === undefined || (before !== undefined && term < before.term)) return [];
-      const isSaid = durability !== "unknown";
-      this.#known.set(name, { term, phase, durability: isSaid ? durability : (before?.durability ?? durability) });
+      const isKnown = durability !== "unknown";
+      this.#known.set(name, { term, phase, durability: isKnown ? durability : (before?.durability ?? durability) });
       if (!before) return [];
       const moved = term !== before.term || phase !== before.phase;
-      const durable = isSaid && durability !== before.durability && before.durability !== "unknown";
-      return [...(moved ? [primaryNews(store)] : []), ...(durable ? [durabilityNews(store)] : [])];
+      const durable = isKnown && durability !== before.durability && before.durability !== "unknown";
+      return [...(moved ? [primaryEvent(store)] : []), ...(durable ? [durabilityEvent(store)] : [])];
     });
   }
 }
 
-function primaryNews({ name, primary = "unknown", term, phase, change }: StoreStatus): string {
+function primaryEvent({ name, primary = "unknown", term, phase, change }: StoreStatus): string {
   if (phase === "electing") return `${name}: electing a new primary in term ${term ?? 0}, the last was ${primary}`;
   const how =
     change && change.kind !== "begun"
@@ -49,7 +49,7 @@ function primaryNews({ name, primary = "unknown", term, phase, change }: StoreSt
   return `${name}: ${primary} is primary in term ${term ?? 0}${how}`;
 }
 
-function durabilityNews({ name, durability, syncStandbys, reason }: StoreStatus): string {
+function durabilityEvent({ name, durability, syncStandbys, reason }: StoreStatus): string {
   if (durability === "replicated") return `${name}: replicated to ${syncStandbys.join(", ")}`;
   return `${name}: ${durability}${reason === "" ? "" : `, ${reason}`}`;
 }

@@ -6,5 +6,5 @@ export type { DatabaseState, DesiredDatabase, ReplicaState } from "@holdfast/pos
 export interface DatabaseControl {
   /** Rejects when the agent can't be reached. */
   state(signal: AbortSignal): Promise<DatabaseState>;
-  desire(desired: DesiredDatabase, signal: AbortSignal): Promise<DatabaseState>;
+  setDesired(desired: DesiredDatabase, signal: AbortSignal): Promise<DatabaseState>;
 }

@@ -15,7 +15,7 @@ import { untilHealthy } from "./until-healthy.ts";
 import { allOrFirstError, lossOf, whileLocked } from "./while-locked.ts";
 import type { SkippedSite, Locked } from "./while-locked.ts";
 
-export interface ApplyFleetOptions extends Omit<ApplySiteOptions, "tell" | "revision"> {
+export interface ApplyFleetOptions extends Omit<ApplySiteOptions, "logProgress" | "revision"> {
   /** User who applies the fleet, for the lock and the history, for example `alice@laptop`. */
   readonly by: string;
   /** Recorded with the revision. */
@@ -27,7 +27,7 @@ export interface ApplyFleetOptions extends Omit<ApplySiteOptions, "tell" | "revi
   readonly prepare: (signal: AbortSignal) => Promise<void>;
   /** Migrations to run before any site gets new pods. `sites`: all sites that respond, including those that aren't part of this rollout. */
   readonly migrations?: { readonly pending: readonly PendingMigration[]; readonly sites: readonly MigrationSite[] };
-  readonly tell: (site: SiteName, text: string) => void;
+  readonly logProgress: (site: SiteName, text: string) => void;
 }
 
 export interface SiteResult {
@@ -60,7 +60,7 @@ export async function applyFleet(
     const steps = {
       open: async (plan: SitePlan) => await openSite(plan, options),
       check: async (plan: SitePlan) => await requireUnchanged(plan, options.signal),
-      onLeftAlone: (site: SiteName, why: SkippedSite) => results.set(site, why),
+      onSkipped: (site: SiteName, why: SkippedSite) => results.set(site, why),
     };
     await whileLocked(pending, options, steps, async (locked) => {
       await options.prepare(options.signal);
@@ -74,8 +74,8 @@ export async function applyFleet(
 /** Checks the health of a site that needs no changes, so that `apply` also shows if a site works again after maintenance. */
 async function checkUnchanged({ site }: SitePlan, options: ApplyFleetOptions, results: Results): Promise<void> {
   if (results.get(site.name)?.kind !== "unchanged" || site.addonsOnly === true) return;
-  const tell = (text: string): void => options.tell(site.name, text);
-  const reason = await untilHealthy(site, site.manifests, { ...options, soakMs: 0, tell });
+  const logProgress = (text: string): void => options.logProgress(site.name, text);
+  const reason = await untilHealthy(site, site.manifests, { ...options, soakMs: 0, logProgress });
   if (reason !== undefined) results.set(site.name, { kind: "unhealthy", reason });
 }
 
@@ -113,7 +113,7 @@ async function applyInOrder(
   options: ApplyFleetOptions,
   results: Results,
 ): Promise<void> {
-  const { by, note, source, clock, tell } = options;
+  const { by, note, source, clock, logProgress } = options;
   const recorded = { ...(note !== undefined && { note }), ...(source !== undefined && { source }) };
   const revision = { number, by, at: clock.wallTime().toISOString(), ...recorded };
   const order = rolloutOrder(
@@ -138,7 +138,12 @@ async function applyInOrder(
         }
         const signal = AbortSignal.any([options.signal, plan.lost]);
         try {
-          const outcome = await applySite(plan, { ...options, signal, revision, tell: (text) => tell(name, text) });
+          const outcome = await applySite(plan, {
+            ...options,
+            signal,
+            revision,
+            logProgress: (text) => logProgress(name, text),
+          });
           results.set(name, outcome);
           if (outcome.kind === "failed") failed = name;
         } catch (error) {
@@ -170,7 +175,7 @@ async function openSite({ site }: SitePlan, options: ApplyFleetOptions): Promise
     const reference = referenceTo(namespace);
     const termination = describeTermination(await cluster.get(reference, options.signal));
     if (termination === undefined) continue;
-    options.tell(name, `waiting: ${describeReference(reference)} ${termination}`);
+    options.logProgress(name, `waiting: ${describeReference(reference)} ${termination}`);
     try {
       await untilGone(cluster, reference, options);
     } catch (error) {

@@ -9,7 +9,7 @@ import { ownedObjects } from "./plan-site.ts";
 import { withoutFinishedJobs } from "./finished-jobs.ts";
 import { digestOf, recordRevision } from "./revisions.ts";
 import type { Revision } from "./revisions.ts";
-import { requireAnswer } from "./require-answer.ts";
+import { requireResponse } from "./require-response.ts";
 import { RolloutError } from "./rollout-report.ts";
 import type { RolloutProgress } from "./rollout-report.ts";
 import { untilHealthy } from "./until-healthy.ts";
@@ -25,7 +25,7 @@ export interface ApplySiteOptions {
   readonly soakMs: number;
   readonly revision: Omit<Revision, "digest" | "version">;
   /** Reports progress. */
-  readonly tell: (text: string) => void;
+  readonly logProgress: (text: string) => void;
 }
 
 export type SiteOutcome =
@@ -49,13 +49,13 @@ export function isUpToDate({ site, changes, revisions }: SitePlan): boolean {
 /** Applies the manifests of one site and waits until it is healthy for the soak time. Otherwise rolls it back to its last good revision. */
 export async function applySite(plan: SitePlan, options: ApplySiteOptions): Promise<SiteOutcome> {
   const { site, changes, revisions } = plan;
-  const { signal, tell, revision } = options;
+  const { signal, logProgress, revision } = options;
   if (isUpToDate(plan)) return { kind: "unchanged" };
   const prune = changes.filter(({ action }) => action === "delete").map(({ reference }) => reference);
   const { addons = [], addonsOnly = false } = site;
   const unready = await write(site, addons, addonsOnly ? prune : [], options);
   if (unready.length > 0) {
-    for (const reason of unready) tell(reason);
+    for (const reason of unready) logProgress(reason);
     return {
       kind: "failed",
       reasons: unready,
@@ -65,26 +65,26 @@ export async function applySite(plan: SitePlan, options: ApplySiteOptions): Prom
   if (addonsOnly) return { kind: "written" };
   const previous = revisions[0]?.manifests() ?? [];
   const manifests = await withoutFinishedJobs(site.cluster, site.manifests, previous, signal);
-  const reasons = await bringTo(site, manifests, prune, { ...options, summary: summarize(changes) });
+  const reasons = await applyAndWait(site, manifests, prune, { ...options, summary: summarize(changes) });
   if (reasons.length === 0 && !options.wait) return { kind: "written" };
   if (reasons.length === 0) {
     const isKept = await recordRevision(site.cluster, site.manifests, revision, signal);
-    if (!isKept) tell("this revision is too large to store, so a rollback can't restore it");
+    if (!isKept) logProgress("this revision is too large to store, so a rollback can't restore it");
     return { kind: "applied", revision: revision.number };
   }
   // If the cluster no longer responds, that is the reason for the failure, and a rollback isn't possible either.
-  await requireAnswer(site.cluster, signal);
-  for (const reason of reasons) tell(reason);
+  await requireResponse(site.cluster, signal);
+  for (const reason of reasons) logProgress(reason);
   const [good] = revisions;
   if (good === undefined) return { kind: "failed", reasons, rollbackProblem: "there is no earlier revision" };
-  tell(`rolling back to revision ${good.number}`);
+  logProgress(`rolling back to revision ${good.number}`);
   const { fleet, name, cluster } = site;
   const earlier = await withoutFinishedJobs(cluster, previous, previous, signal);
   const added = unwantedObjects(earlier, await ownedObjects(cluster, fleet.name, site.manifests, signal), {
     fleet: fleet.name,
     site: name,
   });
-  const [problem] = await bringTo(site, earlier, added, { ...options, wait: true, soakMs: 0 });
+  const [problem] = await applyAndWait(site, earlier, added, { ...options, wait: true, soakMs: 0 });
   return { kind: "failed", reasons, ...(problem ? { rollbackProblem: problem } : { rolledBackTo: good.number }) };
 }
 
@@ -96,7 +96,7 @@ function summarize(changes: SitePlan["changes"]): string {
 }
 
 /** Applies the manifests and returns the reasons why the site isn't healthy, if any. */
-async function bringTo(
+async function applyAndWait(
   site: TargetSite,
   manifests: readonly Manifest[],
   prune: Parameters<typeof applyManifests>[2]["prune"] & object,
@@ -115,7 +115,7 @@ async function write(
   site: TargetSite,
   manifests: readonly Manifest[],
   prune: Parameters<typeof applyManifests>[2]["prune"] & object,
-  { clock, signal, timeoutMs, wait, tell, summary }: ApplySiteOptions & { readonly summary?: string },
+  { clock, signal, timeoutMs, wait, logProgress, summary }: ApplySiteOptions & { readonly summary?: string },
 ): Promise<readonly string[]> {
   if (manifests.length === 0) return [];
   const waited = new Set<string>();
@@ -123,18 +123,18 @@ async function write(
     const name = reference === undefined ? "" : describeReference(reference);
     switch (kind) {
       case "applied":
-        if (summary !== undefined) tell(summary);
+        if (summary !== undefined) logProgress(summary);
         break;
       case "waiting":
         waited.add(name);
         break;
       case "ready":
         // Don't report objects that were ready from the start.
-        if (waited.has(name)) tell(text);
+        if (waited.has(name)) logProgress(text);
         break;
       case "still-waiting":
       case "pruned":
-        tell(text);
+        logProgress(text);
         break;
       case "failed":
         // Failures are explained at the end, with the last log lines of the pods.

@@ -27,12 +27,12 @@ export async function deleteFleet(
   options: DeleteOptions,
 ): Promise<readonly DeletedSite[]> {
   const results = new Map<SiteName, DeletedSite>();
-  const onLeftAlone = (site: SiteName, why: SkippedSite): unknown => results.set(site, { site, ...why });
+  const onSkipped = (site: SiteName, why: SkippedSite): unknown => results.set(site, { site, ...why });
   const remove = async (site: TargetSite, signal: AbortSignal): Promise<void> => {
     try {
       results.set(site.name, { site: site.name, kind: "deleted", ...(await deleteSite(site, options, signal)) });
     } catch (error) {
-      onLeftAlone(site.name, lossOf(site.name, error));
+      onSkipped(site.name, lossOf(site.name, error));
     }
   };
   const unlocked: TargetSite[] = [];
@@ -44,7 +44,7 @@ export async function deleteFleet(
     return "unlocked";
   };
   const work = sites.map((site) => ({ site }));
-  await whileLocked(work, options, { open, onLeftAlone }, async (locked) => {
+  await whileLocked(work, options, { open, onSkipped }, async (locked) => {
     await allOrFirstError([
       ...locked.map(({ site, lost }) => remove(site, AbortSignal.any([options.signal, lost]))),
       ...unlocked.map((site) => remove(site, options.signal)),

@@ -11,7 +11,7 @@ export type { MigrationSite, PendingMigration } from "./migrations.ts";
 export { observeSite } from "./observe-site.ts";
 export type { SitePlan, TargetSite } from "./observe-site.ts";
 export { requireOwn } from "./own-cluster.ts";
-export { requireAnswer } from "./require-answer.ts";
+export { requireResponse } from "./require-response.ts";
 export { readRevisions, recordRevision, revisionBefore } from "./revisions.ts";
 export type { Revision } from "./revisions.ts";
 export { RolloutError } from "./rollout-report.ts";

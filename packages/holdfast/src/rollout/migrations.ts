@@ -8,7 +8,7 @@ import {
   SYSTEM_NAMESPACE,
   referenceTo,
 } from "../core/cluster-objects/index.ts";
-import { judgeReadiness } from "../core/rollout/index.ts";
+import { evaluateReadiness } from "../core/rollout/index.ts";
 import type { SiteName } from "../core/spec/index.ts";
 import { ClusterError } from "../ports/index.ts";
 import type { DeploymentTarget, KubernetesObject, Manifest } from "../ports/index.ts";
@@ -40,7 +40,7 @@ export interface MigrationOptions {
   /** Time to wait for each migration. One that takes longer continues in the cluster. */
   readonly timeoutMs: number;
   readonly by: string;
-  readonly tell: (site: SiteName, text: string) => void;
+  readonly logProgress: (site: SiteName, text: string) => void;
 }
 
 export function isMigration({ kind, metadata }: Manifest): boolean {
@@ -99,7 +99,7 @@ async function runMigration(
   until: AbortSignal,
 ): Promise<string | undefined> {
   const { component, job: name } = migration;
-  const { signal, tell, clock, by } = options;
+  const { signal, logProgress, clock, by } = options;
   const jobs = await findJobs(sites, signal);
   const earlier = jobs.filter(({ job }) => job.metadata.labels?.[MIGRATION_LABEL] === component);
   for (const { site, job } of earlier) {
@@ -114,17 +114,17 @@ async function runMigration(
     signal.throwIfAborted();
     return `the migration of ${component} can't run: ${migration.store ?? "the store"} has no primary`;
   }
-  tell(site.name, `${begun === undefined ? "running" : "waiting for"} the migration of ${component}`);
+  logProgress(site.name, `${begun === undefined ? "running" : "waiting for"} the migration of ${component}`);
   const job = begun?.job ?? (await begin(site, component, name, options, until));
   const [failure] = await waitFor(site, job, options, until);
   if (failure === undefined) {
-    tell(site.name, `the migration of ${component} is complete`);
+    logProgress(site.name, `the migration of ${component} is complete`);
     await record(sites, { [name]: `${clock.wallTime().toISOString()} at ${site.name} by ${by}` }, signal);
     return undefined;
   }
   const live = await site.cluster.get(referenceTo(job), signal);
   const lines = live === undefined ? [] : await lastLogLines(site.cluster, referenceTo(job), [live], signal);
-  tell(site.name, [failure.reason, ...lines].join("\n    "));
+  logProgress(site.name, [failure.reason, ...lines].join("\n    "));
   return live !== undefined && isFailed(live)
     ? `the migration of ${component} failed at ${site.name}`
     : `the migration of ${component} at ${site.name} isn't complete yet; the next apply continues to wait for it`;
@@ -152,7 +152,7 @@ async function begin(
       // Another command created it, or a failed one is still being deleted.
       const existing = await cluster.get(referenceTo(job), signal);
       if (existing !== undefined && existing.metadata["deletionTimestamp"] === undefined) return existing;
-      await clock.sleep(LOOK_MS, until);
+      await clock.sleep(POLL_MS, until);
       until.throwIfAborted();
     }
   }
@@ -161,11 +161,11 @@ async function begin(
 function waitFor(
   { name, cluster }: MigrationSite,
   job: Manifest,
-  { clock, signal, tell }: MigrationOptions,
+  { clock, signal, logProgress }: MigrationOptions,
   until: AbortSignal,
 ) {
   const onProgress = ({ kind, text }: { readonly kind: string; readonly text: string }): void => {
-    if (kind === "waiting") tell(name, text);
+    if (kind === "waiting") logProgress(name, text);
   };
   return untilReady(cluster, [job], { clock, signal: until, caller: signal, onProgress });
 }
@@ -176,29 +176,29 @@ async function hasEnded(
   options: MigrationOptions,
   until: AbortSignal,
 ): Promise<boolean> {
-  options.tell(site.name, `waiting for an earlier migration, ${job.metadata.name}`);
+  options.logProgress(site.name, `waiting for an earlier migration, ${job.metadata.name}`);
   await waitFor(site, job, options, until);
   const live = await site.cluster.get(referenceTo(job), options.signal);
   return live === undefined || !isRunning(live);
 }
 
-const LOOK_MS = 500;
+const POLL_MS = 500;
 
 /** Waits until the store has a primary, because the store may be new as well. */
 async function untilPrimary(
   migration: PendingMigration,
   sites: readonly MigrationSite[],
-  { clock, tell }: MigrationOptions,
+  { clock, logProgress }: MigrationOptions,
   until: AbortSignal,
 ): Promise<MigrationSite | undefined> {
-  let isTold = false;
+  let isReported = false;
   while (!until.aborted) {
     const site = await primarySite(migration, sites, until);
     if (site !== undefined) return site;
-    if (!isTold)
-      for (const { name } of sites.slice(0, 1)) tell(name, `waiting for a primary of ${migration.store ?? ""}`);
-    isTold = true;
-    await clock.sleep(LOOK_MS, until);
+    if (!isReported)
+      for (const { name } of sites.slice(0, 1)) logProgress(name, `waiting for a primary of ${migration.store ?? ""}`);
+    isReported = true;
+    await clock.sleep(POLL_MS, until);
   }
   return undefined;
 }
@@ -253,13 +253,13 @@ async function findJobs(sites: readonly MigrationSite[], signal: AbortSignal) {
 }
 
 function isFailed(job: KubernetesObject): boolean {
-  return judgeReadiness(job).kind === "failed";
+  return evaluateReadiness(job).kind === "failed";
 }
 
 /** True if a pod of the Job has started. It never does if its image can't be pulled. */
 function isRunning(job: KubernetesObject): boolean {
   const { ready = 0 } = (job["status"] ?? {}) as { readonly ready?: number };
-  return judgeReadiness(job).kind === "waiting" && ready > 0;
+  return evaluateReadiness(job).kind === "waiting" && ready > 0;
 }
 
 const RECORD = { apiVersion: "v1", kind: "ConfigMap", namespace: SYSTEM_NAMESPACE, name: MIGRATION_RECORD } as const;
@@ -273,7 +273,7 @@ async function completed(
     const copy = await orIfLost(cluster.get(RECORD, signal), undefined);
     return Object.entries((copy?.["data"] ?? {}) as Readonly<Record<string, string>>);
   });
-  const jobs = (await findJobs(sites, signal)).filter(({ job }) => judgeReadiness(job).kind === "ready");
+  const jobs = (await findJobs(sites, signal)).filter(({ job }) => evaluateReadiness(job).kind === "ready");
   const unrecorded = jobs.map(({ site, job }) => [job.metadata.name, `at ${site.name}`]);
   return Object.fromEntries([...unrecorded, ...(await Promise.all(copies)).flat()]) as Record<string, string>;
 }

@@ -1,7 +1,7 @@
 import { statusConfigMap, statusIn } from "../api-contract/index.ts";
 import type { SiteStatus } from "../api-contract/index.ts";
 import { describeReference, referenceTo } from "../core/cluster-objects/index.ts";
-import { hasReadiness, isExpiring, judgeReadiness, keyOf } from "../core/rollout/index.ts";
+import { hasReadiness, isExpiring, evaluateReadiness, keyOf } from "../core/rollout/index.ts";
 import type { Fleet, SiteName } from "../core/spec/index.ts";
 import type { DeploymentTarget, Manifest } from "../ports/index.ts";
 import { mapAtOnce } from "./at-once.ts";
@@ -21,7 +21,7 @@ export async function findSiteProblem(
   for (const manifest of awaited) {
     const live = byKey.get(keyOf(manifest));
     if (live === undefined && isExpiring(manifest)) continue;
-    const readiness = live === undefined ? undefined : judgeReadiness(live, pods);
+    const readiness = live === undefined ? undefined : evaluateReadiness(live, pods);
     if (readiness?.kind === "ready") continue;
     return `${describeReference(referenceTo(manifest))}: ${readiness?.reason ?? "it was deleted"}`;
   }

@@ -4,7 +4,7 @@ import { describeTermination } from "../core/rollout/index.ts";
 import { ClusterError } from "../ports/index.ts";
 import type { Cluster, KubernetesObject, ObjectReference } from "../ports/index.ts";
 
-const LOOK_MS = 200;
+const POLL_MS = 200;
 
 interface GoneOptions {
   readonly clock: Clock;
@@ -27,7 +27,7 @@ export async function untilGone(
     });
     if (live === undefined) return;
     last = live;
-    await clock.sleep(LOOK_MS, signal);
+    await clock.sleep(POLL_MS, signal);
   }
   // Add the reason after a timeout, but not after Ctrl-C.
   if (signal.aborted && !(signal.reason instanceof ClusterError)) signal.throwIfAborted();

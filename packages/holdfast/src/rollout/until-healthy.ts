@@ -9,16 +9,16 @@ interface HealthOptions {
   readonly signal: AbortSignal;
   readonly timeoutMs: number;
   readonly soakMs: number;
-  readonly tell: (text: string) => void;
+  readonly logProgress: (text: string) => void;
 }
 
-const LOOK_MS = 500;
+const POLL_MS = 500;
 
 /** Waits until a site has been healthy for the soak time without interruption. After a timeout, returns the last problem. */
 export async function untilHealthy(
   site: TargetSite,
   manifests: readonly Manifest[],
-  { clock, signal, timeoutMs, soakMs, tell }: HealthOptions,
+  { clock, signal, timeoutMs, soakMs, logProgress }: HealthOptions,
 ): Promise<string | undefined> {
   const began = clock.now();
   let healthySince: number | undefined;
@@ -28,12 +28,12 @@ export async function untilHealthy(
     const now = clock.now();
     if (problem === undefined) healthySince ??= now;
     else healthySince = undefined;
-    if (problem !== undefined && problem !== last) tell(`waiting: ${problem}`);
+    if (problem !== undefined && problem !== last) logProgress(`waiting: ${problem}`);
     last = problem ?? last;
     if (healthySince !== undefined && now - healthySince >= soakMs) return undefined;
     // If the soak time has started, let it finish.
     if (healthySince === undefined && now - began >= timeoutMs) return last;
-    await clock.sleep(LOOK_MS, signal);
+    await clock.sleep(POLL_MS, signal);
     signal.throwIfAborted();
   }
 }

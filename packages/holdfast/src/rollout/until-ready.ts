@@ -5,7 +5,7 @@ import {
   explainedBy,
   giveUpAfterMs,
   giveUpVolumeAfterMs,
-  judgeReadiness,
+  evaluateReadiness,
   newestPods,
 } from "../core/rollout/index.ts";
 import type { Readiness } from "../core/rollout/index.ts";
@@ -40,7 +40,7 @@ export async function untilReady(
   const follows = readinessQueries(manifests).map((query) =>
     cluster.follow(
       query,
-      (objects) => watched.see(query, objects),
+      (objects) => watched.update(query, objects),
       until,
       (error) => watched.problem(query, error),
     ),
@@ -81,7 +81,7 @@ class ReadinessWatch {
   #events: readonly KubernetesObject[] = [];
   readonly #problems = new Map<ListQuery, string>();
   /** For each object, when its newest pods first failed to start. */
-  readonly #hopelessSince = new Map<string, number>();
+  readonly #failingSince = new Map<string, number>();
   #reported = "";
   #hadFailure = false;
   onSettled: () => void = () => undefined;
@@ -91,10 +91,10 @@ class ReadinessWatch {
     this.#onProgress = onProgress;
   }
 
-  see(query: ListQuery, objects: readonly KubernetesObject[]): void {
+  update(query: ListQuery, objects: readonly KubernetesObject[]): void {
     this.#seen.set(query, objects);
     this.#problems.delete(query);
-    this.#judge();
+    this.#evaluate();
   }
 
   problem(query: ListQuery, error: ClusterError): void {
@@ -120,7 +120,7 @@ class ReadinessWatch {
   explain(events: readonly KubernetesObject[]): void {
     if (events.length === 0 && this.#events.length === 0) return;
     this.#events = events;
-    this.#judge();
+    this.#evaluate();
   }
 
   /** Reports the objects that aren't ready yet, if they changed. Marks those that can't become ready as failed. */
@@ -134,11 +134,11 @@ class ReadinessWatch {
         (limit) => limit !== undefined,
       );
       if (limits.length === 0) {
-        this.#hopelessSince.delete(name);
+        this.#failingSince.delete(name);
         continue;
       }
-      const since = this.#hopelessSince.get(name) ?? now;
-      this.#hopelessSince.set(name, since);
+      const since = this.#failingSince.get(name) ?? now;
+      this.#failingSince.set(name, since);
       if (now - since >= Math.min(...limits)) this.#set(reference, name, { kind: "failed", reason: state.reason });
     }
     const waiting = [...this.#states].flatMap(([name, state]) =>
@@ -177,14 +177,15 @@ class ReadinessWatch {
     return [...this.#seen.values()].flat().find((each) => describeReference(referenceTo(each)) === name);
   }
 
-  #judge(): void {
+  #evaluate(): void {
     const pods = this.#pods();
     for (const { reference, name } of this.#awaited) {
       const object = this.#find(name);
       const last = this.#states.get(name);
       // The object has failed already, so ignore further attempts of its pods.
-      if (last?.kind === "failed" && this.#hopelessSince.has(name)) continue;
-      if (object !== undefined) this.#set(reference, name, this.#explained(judgeReadiness(object, pods), object, pods));
+      if (last?.kind === "failed" && this.#failingSince.has(name)) continue;
+      if (object !== undefined)
+        this.#set(reference, name, this.#explained(evaluateReadiness(object, pods), object, pods));
       // Kubernetes deletes Jobs after they have finished. Other missing objects aren't listed yet, or were deleted after they were applied.
       else if (last !== undefined && (reference.kind !== "Job" || last.kind === "waiting"))
         this.#set(reference, name, { kind: "waiting", reason: "it was deleted" });

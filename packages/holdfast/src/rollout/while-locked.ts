@@ -30,14 +30,14 @@ interface LockSteps<Work> {
   readonly open: (each: Work) => Promise<string | undefined>;
   /** Runs after the site is locked. */
   readonly check?: (each: Work) => Promise<void>;
-  readonly onLeftAlone: (site: SiteName, why: SkippedSite) => void;
+  readonly onSkipped: (site: SiteName, why: SkippedSite) => void;
 }
 
 /** Locks all sites before changing any, so that two commands can't each change half of the fleet. Then changes the sites that could be locked. */
 export async function whileLocked<Work extends SiteWork>(
   work: readonly Work[],
   { by, clock, signal }: LockOptions,
-  { open, check, onLeftAlone }: LockSteps<Work>,
+  { open, check, onSkipped }: LockSteps<Work>,
   act: (locked: readonly Locked<Work>[]) => Promise<void>,
 ): Promise<void> {
   const locks: RolloutLock[] = [];
@@ -46,7 +46,7 @@ export async function whileLocked<Work extends SiteWork>(
     try {
       const reason = await open(each);
       if (reason !== undefined) {
-        onLeftAlone(name, { kind: "skipped", reason });
+        onSkipped(name, { kind: "skipped", reason });
         return [];
       }
       const held = await lockRollout(cluster, by, clock, signal);
@@ -54,7 +54,7 @@ export async function whileLocked<Work extends SiteWork>(
       await check?.(each);
       return [{ ...each, lost: held.lost }];
     } catch (error) {
-      onLeftAlone(name, lossOf(name, error));
+      onSkipped(name, lossOf(name, error));
       return [];
     }
   };

@@ -126,23 +126,23 @@ export class SimulatedCluster implements AdministeredCluster {
     onError: (error: ClusterError) => void = () => undefined,
   ): Promise<void> {
     if (signal.aborted) return;
-    const tell = (): void => {
+    const notify = (): void => {
       if (!this.#reachable) onError(unreachable());
       else onChange(this.#list(query));
     };
     const type = await this.#ask(signal, () => this.#type(query.apiVersion, query.kind));
     // Watch only changes after this resource version, because the callback receives the list first.
     const options = { ...selection(query), resourceVersion: this.store.resourceVersion() };
-    tell();
+    notify();
     const unwatch = this.store.watch(type, options, () => {
       // Deliver events after the write has returned, as a real API server does.
-      if (this.#reachable) queueMicrotask(() => signal.aborted || tell());
+      if (this.#reachable) queueMicrotask(() => signal.aborted || notify());
     });
-    this.#onReachable.add(tell);
+    this.#onReachable.add(notify);
     await new Promise<void>((resolve) => {
       signal.addEventListener("abort", () => resolve(), { once: true });
     });
-    this.#onReachable.delete(tell);
+    this.#onReachable.delete(notify);
     unwatch();
   }
 

@@ -62,7 +62,7 @@ export class SimulatedDatabase implements DatabaseControl {
     });
   }
 
-  desire(desired: DesiredDatabase): Promise<DatabaseState> {
+  setDesired(desired: DesiredDatabase): Promise<DatabaseState> {
     if (!this.answering) return this.state();
     const refused = reasonToRefuse(desired, this.#memory, { id: this.#clockId, nowMs: this.#clock.now() });
     if (refused !== undefined) return Promise.reject(new Error(`refused with 409: ${refused}`));
@@ -101,7 +101,7 @@ export class SimulatedDatabases implements DatabaseConnector {
     };
     return {
       state: async (signal) => at().state(signal),
-      desire: async (desired, signal) => at().desire(desired, signal),
+      setDesired: async (desired, signal) => at().setDesired(desired, signal),
     };
   }
 }

@@ -47,7 +47,7 @@ export const RUN_TIMES: RunTimes = {
   calmMs: 1_000,
   endMs: 14_000,
 };
-const LOOK_MS = 200;
+const CHECK_MS = 200;
 /** Share of the runs with faults from the start, while the store is being created. */
 const EARLY = 0.1;
 
@@ -87,7 +87,7 @@ export async function simulateRun(options: RunOptions, seed: string, recording =
   const { scheduler, checker } = world;
   scheduler.after(times.healedMs, () => world.transcript?.note("", "all faults have ended"));
   scheduler.after(times.healedMs + times.recoveryMs - 1, () => checker.checkRecovery(times.healedMs));
-  endWhenCalm(world, times);
+  endWhenStable(world, times);
 
   await scheduler.runUntil(times.endMs);
   if (!checker.violation) {
@@ -106,12 +106,12 @@ export async function simulateRun(options: RunOptions, seed: string, recording =
   };
 }
 
-function endWhenCalm({ scheduler, checker }: World, { healedMs, calmMs }: RunTimes): void {
+function endWhenStable({ scheduler, checker }: World, { healedMs, calmMs }: RunTimes): void {
   let sinceMs = Infinity;
-  const look = (): void => {
+  const check = (): void => {
     sinceMs = checker.isCalm(healedMs) ? Math.min(sinceMs, scheduler.nowMs) : Infinity;
     if (scheduler.nowMs - sinceMs >= calmMs) scheduler.stop();
-    else scheduler.after(LOOK_MS, look);
+    else scheduler.after(CHECK_MS, check);
   };
-  scheduler.after(healedMs + LOOK_MS, look);
+  scheduler.after(healedMs + CHECK_MS, check);
 }

@@ -3,7 +3,7 @@ import { requiredSecrets } from "../core/render/kubernetes/index.ts";
 import type { RequiredSecret } from "../core/render/kubernetes/index.ts";
 import type { Fleet, SiteName } from "../core/spec/index.ts";
 import type { KubernetesObject } from "../ports/index.ts";
-import { dataOf, encode, isMadeHere, newSecret } from "./held-secret.ts";
+import { dataOf, encode, isManagedSecret, newSecret } from "./held-secret.ts";
 import type { SiteSession } from "./site-session.ts";
 import { kubeconfigFor, loginAt, serverNameIn } from "./voter-login.ts";
 import type { VoterLogin } from "./voter-login.ts";
@@ -76,7 +76,7 @@ export async function suppliedLogins(session: SiteSession): Promise<readonly str
   const names = peerLogins(session.site.fleet, session.site.name).map(async ({ secret: { namespace, name } }) => {
     const reference = { apiVersion: "v1", kind: "Secret", namespace, name };
     const held = await session.ask((cluster, signal) => cluster.get(reference, signal));
-    return held === undefined || isMadeHere(held) ? [] : [`${namespace}/${name}`];
+    return held === undefined || isManagedSecret(held) ? [] : [`${namespace}/${name}`];
   });
   return (await Promise.all(names)).flat();
 }
@@ -94,7 +94,7 @@ async function putOwn(
     if (session.problem() !== undefined) return;
     const data = dataFor(held);
     const isCurrent = Object.entries(data).every(([key, value]) => dataOf(held)[key] === value);
-    if (held !== undefined && (isCurrent || !isMadeHere(held))) return;
+    if (held !== undefined && (isCurrent || !isManagedSecret(held))) return;
     const isWritten =
       held === undefined
         ? await session.put("create", newSecret(session.site.fleet.name, secret, data))

@@ -11,7 +11,7 @@ export interface SecretProblem extends Problem {
 }
 
 /** Context for the command that a message suggests. */
-export interface Surroundings {
+export interface HintContext {
   /** With "kubernetes", holdfast generates random values. Otherwise all values come from the vault. */
   readonly store: "kubernetes" | "azure-key-vault" | "hashicorp-vault";
   /** A site's context in the user's kubeconfig. */
@@ -22,7 +22,7 @@ export interface Surroundings {
 export function explainMissing(
   needs: readonly Known[],
   missing: readonly SecretKey[],
-  { store, contextOf }: Surroundings,
+  { store, contextOf }: HintContext,
 ): SecretProblem {
   const sites = needs.map(({ site }) => site);
   const [first] = needs;
@@ -73,7 +73,7 @@ export function explainUnreachable(needs: readonly SecretNeed[]): SecretProblem 
 }
 
 /** Reports two sites with different values. The Secrets don't show which is correct. */
-export function explainDifference(holders: readonly Holder[], { contextOf }: Surroundings): readonly SecretProblem[] {
+export function explainDifference(holders: readonly Holder[], { contextOf }: HintContext): readonly SecretProblem[] {
   const [first, ...others] = holders;
   if (first === undefined) return [];
   const { namespace, name, keys } = first.secret;

@@ -3,7 +3,7 @@ import type { SiteName } from "../core/spec/index.ts";
 import type { KubernetesObject, Manifest } from "../ports/index.ts";
 
 /** Marks Secrets that holdfast generated or copied. Other Secrets belong to a user or an external store, and their values are never changed. */
-export const MADE_LABEL = "holdfast.dev/made-secret";
+export const MANAGED_SECRET_LABEL = "holdfast.dev/made-secret";
 
 /** Base64-encoded values, as Kubernetes stores them. */
 export type SecretData = Readonly<Record<string, string>>;
@@ -31,8 +31,8 @@ export function dataOf(held: SecretNeed["held"]): SecretData {
   return held === undefined || held === "unknown" ? {} : ((held["data"] ?? {}) as SecretData);
 }
 
-export function isMadeHere({ metadata }: KubernetesObject): boolean {
-  return metadata.labels?.[MADE_LABEL] !== undefined;
+export function isManagedSecret({ metadata }: KubernetesObject): boolean {
+  return metadata.labels?.[MANAGED_SECRET_LABEL] !== undefined;
 }
 
 /** True if an operator such as External Secrets manages this Secret and would revert changes. */
@@ -45,7 +45,7 @@ export function newSecret(
   { namespace, name, type }: Pick<RequiredSecret, "namespace" | "name" | "type">,
   data: SecretData,
 ): Manifest {
-  const metadata = { name, namespace, labels: { [MADE_LABEL]: fleet } };
+  const metadata = { name, namespace, labels: { [MANAGED_SECRET_LABEL]: fleet } };
   return { apiVersion: "v1", kind: "Secret", metadata, type, data };
 }
 

@@ -3,8 +3,8 @@ import { ageIdentity } from "../core/spec/index.ts";
 import type { SiteName } from "../core/spec/index.ts";
 import type { Manifest } from "../ports/index.ts";
 import { explainDifference, explainMissing, explainUnreachable } from "./explain-secret.ts";
-import type { SecretProblem, Surroundings } from "./explain-secret.ts";
-import { compose, dataOf, encode, isMadeHere, isOwnedByOperator, newSecret } from "./held-secret.ts";
+import type { SecretProblem, HintContext } from "./explain-secret.ts";
+import { compose, dataOf, encode, isManagedSecret, isOwnedByOperator, newSecret } from "./held-secret.ts";
 import type { Holder, Known, SecretData, SecretNeed } from "./held-secret.ts";
 
 export interface SecretWrite {
@@ -20,7 +20,7 @@ export interface SecretPlan {
 }
 
 /** Where new values come from. */
-export interface ValueSources extends Surroundings {
+export interface ValueSources extends HintContext {
   readonly fleet: string;
   /** 32 bytes in base64url. */
   readonly random: () => string;
@@ -39,11 +39,11 @@ export function planSecret(needs: readonly SecretNeed[], sources: ValueSources):
   const [first] = known.filter(({ held }) => held === undefined || !isOwnedByOperator(held));
   if (first === undefined) return { writes: [], problems: [] };
   const holders = known.filter((need): need is Holder => need.held !== undefined);
-  const theirs = merge(holders.filter(({ held }) => !isMadeHere(held)));
-  const found = { ...merge(holders.filter(({ held }) => isMadeHere(held))), ...theirs };
+  const theirs = merge(holders.filter(({ held }) => !isManagedSecret(held)));
+  const found = { ...merge(holders.filter(({ held }) => isManagedSecret(held))), ...theirs };
 
   const lacking = first.secret.keys.filter(({ key, source }) => source.kind !== "template" && !(key in found));
-  const isUnsure = needs.length > known.length && lacking.some(({ source }) => isMadeUp(source));
+  const isUnsure = needs.length > known.length && lacking.some(({ source }) => isGenerated(source));
   if (isUnsure) return { writes: [], problems: [explainUnreachable(needs)] };
   const made = lacking.map((key) => [key.key, newValue(first.secret, key, sources)] as const);
   const missing = lacking.filter((_, index) => made[index]?.[1] === undefined);
@@ -66,11 +66,11 @@ function newValue(secret: RequiredSecret, { key, source }: SecretKey, sources: V
   if (source.kind === "fixed") return encode(source.value);
   const given = sources.given(secret, key);
   if (given !== undefined) return encode(given);
-  if (!isMadeUp(source) || sources.store !== "kubernetes") return undefined;
+  if (!isGenerated(source) || sources.store !== "kubernetes") return undefined;
   return encode(source.kind === "random" ? sources.random() : ageIdentity(Buffer.from(sources.random(), "base64url")));
 }
 
-function isMadeUp({ kind }: SecretKey["source"]): boolean {
+function isGenerated({ kind }: SecretKey["source"]): boolean {
   return kind === "random" || kind === "age-identity";
 }
 
@@ -86,7 +86,7 @@ function writeFor({ site, secret, held }: Known, values: SecretData, theirs: Sec
     return value === undefined || source.kind === "template" ? [] : [[key, value] as const];
   });
   // Changes to a user's Secret are copied to the other sites. A user's Secret is never overwritten.
-  const isOurs = isMadeHere(held);
+  const isOurs = isManagedSecret(held);
   const followed = isOurs ? required.filter(([key]) => key in theirs) : [];
   const data: SecretData = {
     ...(Object.fromEntries(required) as SecretData),

@@ -96,10 +96,13 @@ function health(cluster: Cluster, root: string, only: string, query: URLSearchPa
     ({ name }) => !excluded.includes(name) && (only === "" || only === name),
   );
   if (checks.length === 0) return only === "" ? plainAnswer(200, "ok") : pageNotFound();
-  const isWell = checks.every(({ ready }) => ready);
-  if (isWell && !query.has("verbose")) return plainAnswer(200, "ok");
+  const isHealthy = checks.every(({ ready }) => ready);
+  if (isHealthy && !query.has("verbose")) return plainAnswer(200, "ok");
   const lines = checks.map(({ name, ready }) => (ready ? `[+]${name} ok` : `[-]${name} failed: reason withheld`));
-  return plainAnswer(isWell ? 200 : 500, [...lines, `${root} check ${isWell ? "passed" : "failed"}`, ""].join("\n"));
+  return plainAnswer(
+    isHealthy ? 200 : 500,
+    [...lines, `${root} check ${isHealthy ? "passed" : "failed"}`, ""].join("\n"),
+  );
 }
 
 function schemas(openApi: OpenApi, [version, ...rest]: readonly string[], call: Call): Answer {

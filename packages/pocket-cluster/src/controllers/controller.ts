@@ -31,7 +31,7 @@ export interface Queue {
 }
 
 /** Maximum number of keys per event loop turn, so that API requests aren't starved. */
-const KEYS_A_TURN = 20;
+const KEYS_PER_TURN = 20;
 const RETRY_FIRST_MS = 10;
 const RETRY_MAX_MS = 60_000;
 
@@ -76,13 +76,13 @@ export function createQueue(name: string, { timers, report }: ControllerContext,
   };
   const turn = (): void => {
     cancelTurn = undefined;
-    for (const key of [...waiting].slice(0, KEYS_A_TURN)) {
+    for (const key of [...waiting].slice(0, KEYS_PER_TURN)) {
       waiting.delete(key);
-      look(key);
+      processKey(key);
     }
     if (waiting.size > 0 && !stopped) cancelTurn ??= timers.after(0, turn);
   };
-  const look = (key: string): void => {
+  const processKey = (key: string): void => {
     const slash = key.indexOf("/");
     const namespace = slash === 0 ? undefined : key.slice(0, slash);
     try {

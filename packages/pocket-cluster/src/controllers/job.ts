@@ -26,7 +26,7 @@ export function jobController(context: ControllerContext): Controller {
     const own = claim(job, job.spec.selector, pods);
     const tally = tallyOf(job, own);
     const startTime = job.status?.startTime ?? (job.spec.suspend === true ? undefined : timestamp(now));
-    const verdict = judge(job, tally, startTime, now);
+    const verdict = evaluate(job, tally, startTime, now);
     let waitMs: number | undefined;
     if (verdict !== undefined || job.spec.suspend === true) {
       for (const pod of tally.active) pods.delete(pod);
@@ -148,7 +148,7 @@ interface Verdict {
   readonly message: string;
 }
 
-function judge(
+function evaluate(
   { spec }: Job,
   { active, succeeded, failed }: Tally,
   startTime: string | undefined,

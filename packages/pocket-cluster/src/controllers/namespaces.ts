@@ -56,13 +56,13 @@ export function namespaceController(context: ControllerContext, rootCertificate:
       if (!type.namespaced) continue;
       for (const object of store.list(type, { namespace }).items) {
         const key: ObjectKey = { type, namespace, name: object.metadata.name };
-        left += object.metadata.deletionTimestamp !== undefined || deleteIfThere(key) ? 1 : 0;
+        left += object.metadata.deletionTimestamp !== undefined || deleteIfExists(key) ? 1 : 0;
       }
     }
     return left;
   };
   /** Deletes an object. Returns true if it still exists because it is terminating. */
-  const deleteIfThere = (key: ObjectKey): boolean => {
+  const deleteIfExists = (key: ObjectKey): boolean => {
     try {
       return store.delete(key, { propagationPolicy: "Background" }) !== undefined;
     } catch (error) {

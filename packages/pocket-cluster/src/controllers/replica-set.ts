@@ -52,7 +52,7 @@ function adjust(set: ReplicaSet, active: readonly Pod[], pods: Resource<Pod>, ev
       throw error;
     }
   }
-  for (const pod of [...active].sort(byDispensability).slice(0, Math.max(-missing, 0))) {
+  for (const pod of [...active].sort(byScaleDownOrder).slice(0, Math.max(-missing, 0))) {
     pods.delete(pod);
     events.record(set, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name}`);
   }
@@ -81,7 +81,7 @@ export function createPod(
 }
 
 /** Orders pods for scaling down: unscheduled, not running, not ready, lower deletion cost, ready more recently, newer. */
-function byDispensability(a: Pod, b: Pod): number {
+function byScaleDownOrder(a: Pod, b: Pod): number {
   const rank = (pod: Pod): readonly number[] => [
     pod.spec.nodeName === undefined ? 0 : 1,
     pod.status?.phase === "Running" ? 1 : 0,

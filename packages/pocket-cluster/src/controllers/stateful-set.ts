@@ -28,7 +28,7 @@ export function statefulSetController(context: ControllerContext): Controller {
     const now = context.timers.now();
     const update = currentRevision(set, revisions);
     const stable = set.status?.currentRevision ?? update;
-    const keeper = new Keeper(set, pods, claims, revisions, events, { stable, update }, now);
+    const keeper = new StatefulSetSync(set, pods, claims, revisions, events, { stable, update }, now);
     if (set.metadata.deletionTimestamp === undefined) keeper.step();
     const own = claim(set, set.spec.selector, pods);
     const status = statusOf(set, own, stable, update, now);
@@ -45,7 +45,7 @@ export function statefulSetController(context: ControllerContext): Controller {
   ]);
 }
 
-class Keeper {
+class StatefulSetSync {
   readonly #set: StatefulSet;
   readonly #pods: Resource<Pod>;
   readonly #claims: Resource<KubeObject>;
@@ -180,14 +180,14 @@ class Keeper {
     const { namespace, name: setName } = this.#set.metadata;
     const name = `${metadata.name}-${podName}`;
     if (this.#claims.get(namespace, name) !== undefined) return;
-    const goesWithSet = this.#set.spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === "Delete";
+    const deletesWithSet = this.#set.spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === "Delete";
     this.#claims.create(namespace, {
       metadata: {
         name,
         namespace,
         labels: { ...this.#set.spec.selector.matchLabels, ...metadata.labels },
         ...(metadata.annotations && { annotations: metadata.annotations }),
-        ...(goesWithSet && { ownerReferences: [controllerReference(this.#set)] }),
+        ...(deletesWithSet && { ownerReferences: [controllerReference(this.#set)] }),
       },
       spec,
     });

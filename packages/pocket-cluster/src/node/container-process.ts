@@ -64,7 +64,7 @@ export class ContainerProcess {
       child.once("spawn", resolve);
       child.once("error", reject);
     });
-    giveWay(child.pid, plan.niceness);
+    lowerPriority(child.pid, plan.niceness);
     return new ContainerProcess(child, plan, log);
   }
 
@@ -92,7 +92,7 @@ export class ContainerProcess {
 }
 
 /** Lowers the CPU priority of a process. */
-function giveWay(pid: number | undefined, niceness: number): void {
+function lowerPriority(pid: number | undefined, niceness: number): void {
   if (pid === undefined || niceness === 0) return;
   try {
     setPriority(pid, Math.min(constants.priority.PRIORITY_LOW, getPriority() + niceness));

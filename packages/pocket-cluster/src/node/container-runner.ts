@@ -137,7 +137,7 @@ export class ContainerRunner {
       onStarted: this.#onStarted,
     });
     this.#running = running;
-    this.#become({ running: { startedAt: timestamp(startedMs) } });
+    this.#setState({ running: { startedAt: timestamp(startedMs) } });
     this.#host.record("Normal", "Started", `Started container ${name}`);
     if (this.#isEnding()) void running.terminate(this.#graceMs, `Stopping container ${name}`);
     void running.afterStart();
@@ -146,7 +146,7 @@ export class ContainerRunner {
     running.afterExit();
     this.#running = undefined;
     const finishedMs = this.#host.now();
-    this.#become({ terminated: this.#termination(exit, startedMs, finishedMs) });
+    this.#setState({ terminated: this.#termination(exit, startedMs, finishedMs) });
     return { ...exit, ranMs: finishedMs - startedMs };
   }
 
@@ -175,11 +175,11 @@ export class ContainerRunner {
         const message = `failed to pull image "${image}": it is not in this cluster's image catalogue; ${this.#host.imageHint}`;
         this.#host.record("Warning", "Failed", `Failed to pull image "${image}": ${message}`);
         this.#host.record("Warning", "Failed", "Error: ErrImagePull");
-        this.#become({ waiting: { reason: "ErrImagePull", message } });
+        this.#setState({ waiting: { reason: "ErrImagePull", message } });
         await this.#pause(Math.min(1000, backoffMs));
         this.#host.record("Normal", "BackOff", `Back-off pulling image "${image}"`);
         this.#host.record("Warning", "Failed", "Error: ImagePullBackOff");
-        this.#become({
+        this.#setState({
           waiting: {
             reason: "ImagePullBackOff",
             message: `Back-off pulling image "${image}": ErrImagePull: ${message}`,
@@ -189,7 +189,7 @@ export class ContainerRunner {
       } catch (error) {
         if (!(error instanceof EnvironmentError || error instanceof VolumeError)) throw error;
         this.#host.record("Warning", "Failed", `Error: ${error.message}`);
-        this.#become({ waiting: { reason: "CreateContainerConfigError", message: error.message } });
+        this.#setState({ waiting: { reason: "CreateContainerConfigError", message: error.message } });
         await this.#host.sourcesChanged(AbortSignal.any([this.#ending.signal, AbortSignal.timeout(backoffMs)]));
       }
     }
@@ -203,7 +203,7 @@ export class ContainerRunner {
     this.#host.record("Warning", "Failed", `Error: ${message}`);
     const now = this.#host.now();
     const exit = { exitCode: 128 };
-    this.#become({ terminated: { ...this.#termination(exit, 0, now), reason: "StartError", message } });
+    this.#setState({ terminated: { ...this.#termination(exit, 0, now), reason: "StartError", message } });
     return exit;
   }
 
@@ -215,7 +215,7 @@ export class ContainerRunner {
     const pod = this.#host.podName;
     const rounded = ms >= 60_000 ? `${Math.floor(ms / 60_000)}m${(ms % 60_000) / 1000}s` : `${ms / 1000}s`;
     this.#host.record("Warning", "BackOff", `Back-off restarting failed container ${this.spec.name} in pod ${pod}`);
-    this.#become({
+    this.#setState({
       waiting: {
         reason: "CrashLoopBackOff",
         message: `back-off ${rounded} restarting failed container=${this.spec.name} pod=${pod}`,
@@ -228,7 +228,7 @@ export class ContainerRunner {
     return this.#ending.signal.aborted;
   }
 
-  #become(state: ContainerState): void {
+  #setState(state: ContainerState): void {
     if (this.#state.terminated) this.#lastState = { terminated: this.#state.terminated };
     this.#state = state;
     this.#host.changed();

@@ -20,7 +20,7 @@ export async function execute(
       env: { ...options.environment },
       stdio: ["ignore", "pipe", "pipe"],
     });
-    const patience = setTimeout(() => {
+    const timer = setTimeout(() => {
       child.kill("SIGKILL");
       output = `command timed out after ${options.timeoutMs / 1000}s`;
       resolve({ exitCode: 124, output });
@@ -31,11 +31,11 @@ export async function execute(
       });
     }
     child.once("error", (error) => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       resolve({ exitCode: 127, output: error.message });
     });
     child.once("close", (code) => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       resolve({ exitCode: code ?? 137, output });
     });
   });

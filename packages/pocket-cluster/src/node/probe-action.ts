@@ -78,12 +78,12 @@ async function httpGet(
       );
     };
     const request = secure ? httpsRequest(options, answered) : httpRequest(options, answered);
-    const patience = setTimeout(() => {
+    const timer = setTimeout(() => {
       settle(failed(`Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`));
       request.destroy();
     }, timeoutMs);
     const settle = (outcome: ActionOutcome): void => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       resolve(outcome);
     };
     request.on("error", (error) => settle(failed(`Get "${url}": ${describe(error, address, port)}`)));
@@ -102,11 +102,11 @@ async function grpcHealth(
   return new Promise((resolve) => {
     const session = connectHttp2(`http://${address}:${port}`);
     const settle = (outcome: ActionOutcome): void => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       session.destroy();
       resolve(outcome);
     };
-    const patience = setTimeout(
+    const timer = setTimeout(
       () => settle(failed(`timeout: failed to connect service "${address}:${port}" within ${timeoutMs}ms`)),
       timeoutMs,
     );
@@ -143,11 +143,11 @@ async function tcpConnect(host: string, port: number, timeoutMs: number): Promis
   return new Promise((resolve) => {
     const socket = connect({ host, port });
     const settle = (outcome: ActionOutcome): void => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       socket.destroy();
       resolve(outcome);
     };
-    const patience = setTimeout(() => settle(failed(`dial tcp ${host}:${port}: i/o timeout`)), timeoutMs);
+    const timer = setTimeout(() => settle(failed(`dial tcp ${host}:${port}: i/o timeout`)), timeoutMs);
     socket.once("connect", () => settle({ ok: true, output: "" }));
     socket.once("error", (error) => settle(failed(describe(error, host, port))));
   });

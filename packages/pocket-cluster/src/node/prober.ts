@@ -25,7 +25,7 @@ export function startProbing(probe: Probe, watch: ProbeWatch): () => void {
   let last: boolean | undefined;
   let timer: NodeJS.Timeout;
 
-  const look = async (): Promise<void> => {
+  const probeAndReport = async (): Promise<void> => {
     const { ok, output } = await watch.perform(timeoutMs);
     if (stopped) return;
     const eager = eagerMs < periodMs && !ok;
@@ -33,7 +33,7 @@ export function startProbing(probe: Probe, watch: ProbeWatch): () => void {
     if (!eager) count(ok, output);
     // The verdict callback may have stopped the container and this prober.
     if (isStopped()) return;
-    timer = setTimeout(() => void look(), eager ? eagerMs : periodMs);
+    timer = setTimeout(() => void probeAndReport(), eager ? eagerMs : periodMs);
     if (eager) eagerMs *= 2;
   };
   const count = (ok: boolean, output: string): void => {
@@ -47,7 +47,7 @@ export function startProbing(probe: Probe, watch: ProbeWatch): () => void {
   };
   const isStopped = (): boolean => stopped;
 
-  timer = setTimeout(() => void look(), (probe.initialDelaySeconds ?? 0) * 1000);
+  timer = setTimeout(() => void probeAndReport(), (probe.initialDelaySeconds ?? 0) * 1000);
   return () => {
     stopped = true;
     clearTimeout(timer);

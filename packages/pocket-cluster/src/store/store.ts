@@ -198,16 +198,16 @@ class Store implements ObjectStore {
         this.#writer.delete(this.#served(type), { type, name, ...(namespace === undefined ? {} : { namespace }) }, {});
       }
     }
-    this.#letGo(definition.metadata.name);
+    this.#finalizeDefinition(definition.metadata.name);
   }
 
   /** Removes a terminating definition if a write has deleted its last object. */
   #settled<T>(type: ResourceType, result: T): T {
-    if (this.#served(type).custom) this.#letGo(`${type.resource}.${type.group}`);
+    if (this.#served(type).custom) this.#finalizeDefinition(`${type.resource}.${type.group}`);
     return result;
   }
 
-  #letGo(name: string): void {
+  #finalizeDefinition(name: string): void {
     const definition = this.#collection(DEFINITIONS).get("", name);
     const served = this.#registry.findType("apiextensions.k8s.io", "v1", "customresourcedefinitions");
     if (definition?.metadata.deletionTimestamp === undefined || served === undefined) return;
@@ -273,7 +273,7 @@ class Store implements ObjectStore {
       ...(change.after === undefined ? {} : { object: change.after }),
     };
     for (const listener of this.#journal) listener(entry);
-    this.#watches.tell(name, change);
+    this.#watches.notify(name, change);
   }
 
   #restore({ resourceVersion = 0, entries }: Restore): void {

@@ -40,7 +40,7 @@ function atVersion(object: KubeObject, resourceVersion: number): KubeObject {
 export class Watches {
   readonly #byCollection = new Map<string, Set<Watcher>>();
   readonly #waiting: (() => void)[] = [];
-  #telling = false;
+  #notifying = false;
 
   /** Starts a watch, and delivers `initial` first. */
   add(collection: string, watcher: Watcher, initial: readonly WatchEvent[]): () => void {
@@ -51,7 +51,7 @@ export class Watches {
     }
     const all = watchers;
     all.add(watcher);
-    this.#tell(() => {
+    this.#notify(() => {
       for (const event of initial) if (all.has(watcher)) watcher.listener(event);
     });
     return () => void all.delete(watcher);
@@ -62,10 +62,10 @@ export class Watches {
     this.#byCollection.get(collection)?.clear();
   }
 
-  tell(collection: string, change: Change): void {
+  notify(collection: string, change: Change): void {
     const watchers = this.#byCollection.get(collection);
     if (watchers === undefined || watchers.size === 0) return;
-    this.#tell(() => {
+    this.#notify(() => {
       for (const watcher of [...watchers]) {
         if (change.resourceVersion <= watcher.from || !watchers.has(watcher)) continue;
         const event = eventFor(watcher, change);
@@ -74,14 +74,14 @@ export class Watches {
     });
   }
 
-  #tell(task: () => void): void {
+  #notify(task: () => void): void {
     this.#waiting.push(task);
-    if (this.#telling) return;
-    this.#telling = true;
+    if (this.#notifying) return;
+    this.#notifying = true;
     try {
       for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) next();
     } finally {
-      this.#telling = false;
+      this.#notifying = false;
     }
   }
 }

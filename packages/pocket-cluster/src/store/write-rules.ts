@@ -96,7 +96,7 @@ export function checkVersion(served: ServedType, live: KubeObject, metadata: Dra
 }
 
 /** Returns the managedFields that the request sets explicitly. An empty entry resets them all. */
-export function givenOwners(metadata: Draft): readonly Ownership[] | undefined {
+export function requestedOwners(metadata: Draft): readonly Ownership[] | undefined {
   const given = metadata["managedFields"];
   if (!Array.isArray(given) || given.length === 0) return undefined;
   const owners = readOwnerships(given);
@@ -127,10 +127,10 @@ export function isSame(
 }
 
 /** True if this write removed the last finalizer of a terminating object. */
-export function isLetGo(served: ServedType, object: KubeObject): boolean {
+export function isFinalized(served: ServedType, object: KubeObject): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata;
   if (deletionTimestamp === undefined || deletionGracePeriodSeconds > 0 || finalizers.length > 0) return false;
-  return served.rules.letGo?.(object) ?? true;
+  return served.rules.canRemove?.(object) ?? true;
 }
 
 export function metadataOf(draft: Draft): Draft {

@@ -26,10 +26,10 @@ import {
   keepUnwritten,
   checkName,
   checkVersion,
-  givenOwners,
+  requestedOwners,
   setOwners,
   isSame,
-  isLetGo,
+  isFinalized,
   metadataOf,
   asObject,
   placeInNamespace,
@@ -253,7 +253,7 @@ export class Writer {
         served.shape,
         live as unknown as JsonObject,
         draft,
-        options.subresource === undefined ? (givenOwners(metadata) ?? before) : before,
+        options.subresource === undefined ? (requestedOwners(metadata) ?? before) : before,
         this.#actor(served, options),
       );
     if (options.subresource === undefined) rules.admitUpdate?.(draft, live, this.#context);
@@ -273,7 +273,7 @@ export class Writer {
     if (problems.length > 0) throw errors.invalidObject(type, live.metadata.name, problems);
     if (isSame(draft, live, owners, before)) return answer(live);
     if (options.dryRun === true) return answer(asObject(freeze(draft)));
-    if (isLetGo(served, object)) {
+    if (isFinalized(served, object)) {
       this.#storage.remove(served, asObject(freeze(draft)));
       return answer(object);
     }

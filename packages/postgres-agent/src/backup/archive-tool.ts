@@ -1,7 +1,7 @@
 import { messageOf } from "../log.ts";
 import { backupsFor } from "./archive.ts";
 import { Archiver, type ArchiverParts, type ArchiveSource } from "./archiver.ts";
-import { chooseArchive, findRival, readArchives, type StoredArchive } from "./catalogue.ts";
+import { chooseArchive, findConflictingArchive, readArchives, type StoredArchive } from "./catalogue.ts";
 import type { ArchiveStatus } from "./contract.ts";
 import { restore, type RestoreParts } from "./restore.ts";
 import { keysFor, type Keys } from "./sealing.ts";
@@ -69,7 +69,7 @@ export class ArchiveTool implements BackupTool {
       const before = moment === undefined ? "" : ` from before ${moment.toISOString()}`;
       throw new NothingToRestore(`there is no backup${before}. \`holdfast backups\` shows what can be restored`);
     }
-    const rival = options.isRehearsal === true ? undefined : findRival(wanted, best, moment);
+    const rival = options.isRehearsal === true ? undefined : findConflictingArchive(wanted, best, moment);
     if (rival) problems.push(`another database of this store has later changes: see --archive ${rival.id}`);
     try {
       const restored = await restore({ ...this.#parts, keys: best.keys }, { ...options, ...best });

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { segmentName } from "../base-backup/wal-messages.ts";
 import { formatLsn } from "../lsn.ts";
-import { backupsFor, isUnbroken, readArchive, SEGMENT_BYTES, type BaseBackup } from "./archive.ts";
-import { chooseArchive, findRival } from "./catalogue.ts";
+import { backupsFor, isContinuous, readArchive, SEGMENT_BYTES, type BaseBackup } from "./archive.ts";
+import { chooseArchive, findConflictingArchive } from "./catalogue.ts";
 
 const at = (segment: number) => BigInt(segment) * SEGMENT_BYTES + 99n;
 const wal = (timeline: number, segment: number, partial = "", bytes = 1) => ({
@@ -16,8 +16,8 @@ const backup = (segment: number, time = segment) => {
 };
 
 it("finds the gap after a segment that was never completed", () => {
-  expect(isUnbroken(readArchive([wal(1, 1, ".partial"), wal(1, 2)], [backup(1)]))).toBe(false);
-  expect(isUnbroken(readArchive([wal(1, 1), wal(1, 1, ".partial"), wal(1, 2)], [backup(1)]))).toBe(true);
+  expect(isContinuous(readArchive([wal(1, 1, ".partial"), wal(1, 2)], [backup(1)]))).toBe(false);
+  expect(isContinuous(readArchive([wal(1, 1), wal(1, 1, ".partial"), wal(1, 2)], [backup(1)]))).toBe(true);
 });
 
 it("ignores what a former primary archived after a forced failover", () => {
@@ -44,7 +44,7 @@ it("notices that the store went on with its old database after a restore", () =>
     return { id, catalogue: { ...archive, objects: [], newestTimeline: 1, lacksHistory: false } };
   };
   const restored = database("restored", 20, 25);
-  expect(findRival([database("old", 10, 19), restored], restored, undefined)).toBeUndefined();
-  expect(findRival([database("old", 10, 90), restored], restored, undefined)?.id).toBe("old");
-  expect(findRival([database("old", 10, 90), restored], restored, new Date(22))).toBeUndefined();
+  expect(findConflictingArchive([database("old", 10, 19), restored], restored, undefined)).toBeUndefined();
+  expect(findConflictingArchive([database("old", 10, 90), restored], restored, undefined)?.id).toBe("old");
+  expect(findConflictingArchive([database("old", 10, 90), restored], restored, new Date(22))).toBeUndefined();
 });

@@ -119,7 +119,7 @@ export function readArchive(
 }
 
 /** True if there is a backup from which the newest WAL can be restored. */
-export function isUnbroken(archive: Archive): boolean {
+export function isContinuous(archive: Archive): boolean {
   const newest = archive.runs.at(-1);
   return newest !== undefined && archive.backups.some((backup) => runOf(backup, archive) === newest);
 }

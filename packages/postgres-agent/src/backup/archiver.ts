@@ -8,12 +8,12 @@ import { formatLsn } from "../lsn.ts";
 import { close, connect } from "../session.ts";
 import { backupSlotName, keepBackupSlots } from "../slots.ts";
 import { examineUpstream, resolveUpstream, timelineHistory, withUpstream } from "../upstream.ts";
-import { isUnbroken, runOf, SEGMENT_BYTES, windowsOf } from "./archive.ts";
+import { isContinuous, runOf, SEGMENT_BYTES, windowsOf } from "./archive.ts";
 import { CatalogueReader, endOf, listWal, readArchives, type Catalogue } from "./catalogue.ts";
 import type { ArchiveStatus } from "./contract.ts";
 import type { BackupPlan } from "./plan.ts";
 import { countRows, type RowCounts } from "./row-counts.ts";
-import { advanceSlot, endOfWal, ensureSlot, isOverLimit, isRelieved } from "./source-server.ts";
+import { advanceSlot, endOfWal, ensureSlot, isOverLimit, isArchivedByPrimary } from "./source-server.ts";
 import { isDue } from "./schedule.ts";
 import { keysFor, seal, suffixFor, type Keys } from "./sealing.ts";
 import { clockOfTarget, prune } from "./prune.ts";
@@ -21,7 +21,7 @@ import { below } from "./target-below.ts";
 import { takeBackup } from "./take-backup.ts";
 import type { BackupTarget, StoredObject } from "./targets/target.ts";
 import { WalArchive } from "./wal-archive.ts";
-import { whereToStart } from "./wal-start.ts";
+import { archiveStartPoint } from "./wal-start.ts";
 
 /** Times in ticks. A tick is a second, except in tests. */
 const TICKS = {
@@ -78,7 +78,7 @@ export class Archiver {
   readonly #problems = new Map<"wal" | "backup" | "lag", NonNullable<ArchiveStatus["problem"]>>();
   #database: string | undefined;
   /** False from a gap in the WAL until the next base backup. */
-  #isUnbroken = false;
+  #isContinuous = false;
   #failures = 0;
   #takeNotBefore = 0;
   readonly #requests: ((error?: Error) => void)[] = [];
@@ -94,7 +94,7 @@ export class Archiver {
     const problem = this.#problems.get("wal") ?? this.#problems.get("backup") ?? this.#problems.get("lag");
     const { archivedUntil = "", windows: stored } = this.#status;
     const windows = stored.map(({ from, to }, index) => {
-      const grows = this.#isUnbroken && index === stored.length - 1 && archivedUntil > from;
+      const grows = this.#isContinuous && index === stored.length - 1 && archivedUntil > from;
       return { from, to: grows ? archivedUntil : to };
     });
     return { target: this.name, ...this.#status, windows, ...(problem && { problem }) };
@@ -156,14 +156,14 @@ export class Archiver {
       );
       const kept = await ensureSlot(client, slot);
       const wal = await listWal(target, keys, signal);
-      const { gap, ...from } = whereToStart(wal, { ...source, kept });
-      if (await this.#isRelieved(client)) {
+      const { gap, ...from } = archiveStartPoint(wal, { ...source, kept });
+      if (await this.#isArchivedByPrimary(client)) {
         await advanceSlot(client, slot, from.position);
         this.#describe(await session.catalogue.read(signal), { relieved: true });
         this.#problems.clear();
         for (const done of this.#requests.splice(0)) done(new Error("the primary takes the backups now. Try again"));
         // Take over immediately after a promotion.
-        for (let tick = 0; tick < TICKS.relieved && (await this.#isRelieved(client)); tick += 1)
+        for (let tick = 0; tick < TICKS.relieved && (await this.#isArchivedByPrimary(client)); tick += 1)
           await this.#wait(1, signal);
         return;
       }
@@ -191,8 +191,11 @@ export class Archiver {
     });
   }
 
-  async #isRelieved(client: Client): Promise<boolean> {
-    return await isRelieved(client, this.#parts.plan.targets.find(({ name }) => name === this.name)?.senders ?? []);
+  async #isArchivedByPrimary(client: Client): Promise<boolean> {
+    return await isArchivedByPrimary(
+      client,
+      this.#parts.plan.targets.find(({ name }) => name === this.name)?.senders ?? [],
+    );
   }
 
   /** Describes the archive of the server's database and those of earlier ones. If the database is unknown, describes the newest archive. */
@@ -241,7 +244,7 @@ export class Archiver {
       stream.flushSoon();
       await this.#wait(1, signal);
       const mayEnd = tick % TICKS.relieved === 0 && this.#status.taking === undefined;
-      if (mayEnd && (await this.#isRelieved(client))) return;
+      if (mayEnd && (await this.#isArchivedByPrimary(client))) return;
     }
   }
 
@@ -249,10 +252,10 @@ export class Archiver {
     const { plan, keys, log, tickMs } = this.#parts;
     const { signal } = session;
     let hasGap = gap;
-    if (gap) this.#isUnbroken = false;
+    if (gap) this.#isContinuous = false;
     const read = async (): Promise<Catalogue> => {
       const found = await session.catalogue.read(signal);
-      this.#isUnbroken = !hasGap && isUnbroken(found);
+      this.#isContinuous = !hasGap && isContinuous(found);
       this.#describe(found);
       return found;
     };
@@ -260,7 +263,7 @@ export class Archiver {
     for (let tick = 1; ; tick += 1) {
       const last = catalogue.backups.at(-1);
       const requests = this.#requests.splice(0);
-      const isMissing = !this.#isUnbroken;
+      const isMissing = !this.#isContinuous;
       const isTime = isMissing || isDue(plan.schedule, last && new Date(last.startedAt), new Date());
       if (!isTime) this.#setProblem("backup", undefined);
       if (requests.length > 0 || (isTime && performance.now() >= this.#takeNotBefore)) {
@@ -268,7 +271,7 @@ export class Archiver {
           await this.#take(session, archive, isMissing || requests.length > 0);
           hasGap = false;
           catalogue = await read();
-          if (!isUnbroken(catalogue)) throw new Error("the archive lacks WAL that the new backup needs");
+          if (!isContinuous(catalogue)) throw new Error("the archive lacks WAL that the new backup needs");
           this.#failures = 0;
           for (const done of requests) done();
         } catch (error) {

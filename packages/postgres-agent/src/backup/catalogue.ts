@@ -134,7 +134,7 @@ export function chooseArchive<T extends Omit<StoredArchive, "target">>(
 }
 
 /** Returns another database that the store may have had at that time. There is one if a failover undid a restore in place. */
-export function findRival<T extends Omit<StoredArchive, "target">>(
+export function findConflictingArchive<T extends Omit<StoredArchive, "target">>(
   archives: readonly T[],
   chosen: T,
   moment: Date | undefined,

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { findBinaries } from "../binaries.ts";
-import { askCluster } from "../cluster-api.ts";
+import { callApiServer } from "../cluster-api.ts";
 import { followSecrets } from "../config.ts";
 import { createLog } from "../log.ts";
 import { chooseRunAs } from "../run-as.ts";
@@ -61,7 +61,7 @@ export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> 
   const { signal } = ended;
   process.once("SIGTERM", () => ended.abort()).once("SIGINT", () => ended.abort());
   const exchange = new StatusExchange(
-    (method, body) => askCluster(environment, method, environment["BACKUP_MAP"] ?? "", body),
+    (method, body) => callApiServer(environment, method, environment["BACKUP_MAP"] ?? "", body),
     config.nodeName,
     log,
   );
@@ -96,7 +96,7 @@ export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> 
       await prune(volume, { ...plan, keys }, otherClock, log, signal);
     }
     await exchange.exchange(status());
-    exchange.carryOut((request) => carryOut(request, tool, restorer, signal));
+    exchange.executeRequest((request) => executeRequest(request, tool, restorer, signal));
     await sleep(TICK_MS, undefined, { signal }).catch(() => undefined);
   }
   api.close();
@@ -105,7 +105,7 @@ export async function runBackups(environment: NodeJS.ProcessEnv): Promise<void> 
 }
 
 /** Executes a request. Resolves with a description of the result. */
-async function carryOut(
+async function executeRequest(
   request: BackupRequest,
   tool: BackupTool,
   restorer: Restorer,

@@ -1,7 +1,7 @@
 import type { Log } from "../log.ts";
 import { endOf, readArchives } from "./catalogue.ts";
 import type { BackupPlan } from "./plan.ts";
-import { CLOCKS_APART_MS, expired } from "./retention.ts";
+import { CLOCK_SKEW_MAX_MS, expired } from "./retention.ts";
 import { previousRuns } from "./schedule.ts";
 import type { Keys } from "./sealing.ts";
 import type { BackupTarget } from "./targets/target.ts";
@@ -32,7 +32,7 @@ export async function prune(
     for (const { target: archive, catalogue } of archives.filter((each) => !each.catalogue.lacksHistory)) {
       const targetNow = await otherClock(archive, signal);
       if (targetNow === undefined) return;
-      if (Math.abs(targetNow.getTime() - Date.now()) > CLOCKS_APART_MS)
+      if (Math.abs(targetNow.getTime() - Date.now()) > CLOCK_SKEW_MAX_MS)
         throw new Error(`the clocks differ: the other one shows ${targetNow.toISOString()}`);
       // If a restore replaced the database, only its last backup is kept beyond the retention period.
       const isReplaced = archives.some(

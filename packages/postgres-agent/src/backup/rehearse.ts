@@ -14,7 +14,7 @@ export interface Reading {
  * Verifies all data of a restored server. It reads every page, so that PostgreSQL checks its checksum, and every row. It also compares every B-tree index with
  * its table. Rejects at the first error.
  */
-export async function readEverything({ connect }: Pick<Restored, "connect">): Promise<Reading> {
+export async function verifyAllData({ connect }: Pick<Restored, "connect">): Promise<Reading> {
   const first = await connect();
   const { rows: databases } = await first
     .query<{ name: string }>("select datname as name from pg_database where datallowconn and not datistemplate")

@@ -38,7 +38,7 @@ type RestoreRequest = RestoreOptions & StoredArchive;
 
 const STOP_WITHIN_MS = 6_000;
 /** PostgreSQL exits with this message if the WAL ends before the requested point in time. */
-const NOTHING_LATER = "recovery ended before configured recovery target";
+const TARGET_NOT_REACHED = "recovery ended before configured recovery target";
 const GAP = "WAL is missing in the archive";
 
 /** Restores the newest backup from before the requested point in time, and replays WAL up to that point. */
@@ -84,7 +84,7 @@ export async function restore(given: RestoreParts, request: RestoreRequest): Pro
     try {
       return { ...(await untilRecovered(server, connect, active)), isReached: Object.keys(target).length > 0 };
     } catch (error) {
-      if (!(error as Error).message.includes(NOTHING_LATER)) throw error;
+      if (!(error as Error).message.includes(TARGET_NOT_REACHED)) throw error;
       return await recover({});
     }
   };
@@ -158,7 +158,7 @@ async function unpackNewest(parts: RestoreParts, request: RestoreRequest): Promi
 
 /** The volume also stores the archive of another site, which would fall behind if a restore filled it. */
 async function requireSpace(folder: string, { databaseBytes }: BaseBackup): Promise<void> {
-  const space = await new Volume(folder).lookNow();
+  const space = await new Volume(folder).measureNow();
   if (space === undefined) return;
   const needed = databaseBytes + reserveBytes(space.totalBytes);
   if (space.freeBytes < needed)

@@ -8,7 +8,7 @@ import { offerReplacement } from "../prepare.ts";
 import type { BackupRequest, BackupStatus, RehearsalStatus, RestoredStatus } from "./contract.ts";
 import { replaceInPlace } from "./in-place.ts";
 import type { BackupPlan } from "./plan.ts";
-import { readEverything, runChecks } from "./rehearse.ts";
+import { verifyAllData, runChecks } from "./rehearse.ts";
 import { isDue } from "./schedule.ts";
 import { NothingToRestore, type BackupTool, type Restored } from "./tool.ts";
 
@@ -194,7 +194,7 @@ export class Restorer {
       restored = await this.#tool.restore({ from: target, isRehearsal: true, folder, port: REHEARSAL_PORT, signal });
       const { backup, comparedTables, warning } = restored;
       if (warning !== undefined) throw new Error(warning);
-      const reading = await readEverything(restored);
+      const reading = await verifyAllData(restored);
       await runChecks(restored, config, plan.checks ?? []);
       return { target, backup, comparedTables, ...reading, tookMs: Math.round(performance.now() - began) };
     } finally {

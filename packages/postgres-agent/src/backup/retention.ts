@@ -14,7 +14,7 @@ export interface RetentionRequest {
 }
 
 /** If the two clocks differ by more than this, nothing is deleted. */
-export const CLOCKS_APART_MS = 10 * 60_000;
+export const CLOCK_SKEW_MAX_MS = 10 * 60_000;
 /** An incomplete backup is deleted when no part was added for this time. */
 const ABANDONED_MS = 6 * 3_600_000;
 
@@ -31,10 +31,10 @@ export function expired({
   now,
   targetNow,
 }: RetentionRequest): readonly string[] {
-  if (Math.abs(now.getTime() - targetNow.getTime()) > CLOCKS_APART_MS) return [];
+  if (Math.abs(now.getTime() - targetNow.getTime()) > CLOCK_SKEW_MAX_MS) return [];
   const good = archive.backups.filter((backup) => runOf(backup, archive) !== undefined);
   // Subtract a margin, in case both clocks are slightly ahead.
-  const since = promisedSince(new Date(Math.min(now.getTime(), targetNow.getTime()) - CLOCKS_APART_MS));
+  const since = promisedSince(new Date(Math.min(now.getTime(), targetNow.getTime()) - CLOCK_SKEW_MAX_MS));
   const storedAt = new Map<string | undefined, number>();
   for (const object of objects)
     storedAt.set(backupOf(object), Math.max(storedAt.get(backupOf(object)) ?? 0, object.modifiedAt.getTime()));

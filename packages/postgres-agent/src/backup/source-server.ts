@@ -28,16 +28,16 @@ export async function endOfWal(client: Client): Promise<WalEnd | undefined> {
 
 /** Returns the position from which the slot keeps WAL. Creates the slot again if it has lost WAL. */
 export async function ensureSlot(client: Client, name: string): Promise<Lsn> {
-  const look = async () => {
+  const readSlot = async () => {
     const { rows } = await client.query<{ kept: string | null; status: string | null }>(
       `select restart_lsn::text as kept, wal_status as status from pg_replication_slots where slot_name = '${name}'`,
     );
     return rows[0];
   };
-  const found = await look();
+  const found = await readSlot();
   if (found?.status === "lost") await dropSlot(client, name);
   if (found === undefined || found.status === "lost") await createSlot(client, name);
-  const kept = parseLsn((await look())?.kept ?? "");
+  const kept = parseLsn((await readSlot())?.kept ?? "");
   if (kept === undefined) throw new Error(`the slot ${name} retains no WAL`);
   return kept;
 }
@@ -55,7 +55,7 @@ export async function advanceSlot(client: Client, name: string, position: Lsn): 
  * True if this server is a standby and the primary's site is among the senders to a target. A primary is never relieved, even while it is fenced: it can't see whether a standby's
  * backup pod works, and only it is sure to have every commit.
  */
-export async function isRelieved(client: Client, senders: readonly string[]): Promise<boolean> {
+export async function isArchivedByPrimary(client: Client, senders: readonly string[]): Promise<boolean> {
   const { rows } = await client.query<{ site: string; own: string }>(
     "select site, current_setting('holdfast.site') as own from holdfast.promotion where pg_is_in_recovery() order by sequence desc limit 1",
   );

@@ -21,7 +21,7 @@ it.each([
   let started = 0;
   for (let round = 0; round < 3; round += 1) {
     await exchange.exchange({ targets: [] });
-    exchange.carryOut(() => Promise.resolve(`start ${(started += 1)}`));
+    exchange.executeRequest(() => Promise.resolve(`start ${(started += 1)}`));
   }
   expect(started).toBe(starts);
   expect(data["status.json"]).toMatch(answer);

@@ -36,7 +36,7 @@ export class StatusExchange {
   };
 
   /** Starts the latest request, unless it was started before. */
-  carryOut(action: (request: BackupRequest) => Promise<string>): void {
+  executeRequest(action: (request: BackupRequest) => Promise<string>): void {
     const request = this.#request;
     if (request === undefined || request.id === this.#answer?.id) return;
     const answer = (state: BackupAnswer["state"], message: string): void => {

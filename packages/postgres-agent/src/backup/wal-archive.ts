@@ -89,7 +89,7 @@ export class WalArchive implements WalSink {
     const file = segmentName(this.#timeline, start, SEGMENT_BYTES);
     const name = `wal/${file}${partial}${suffixFor(this.#keys)}`;
     const content = await seal(this.#segment.subarray(0, Number(length)), this.#keys);
-    await this.#keepTrying(() => this.#target.put(name, content, this.#signal));
+    await this.#retryWithBackoff(() => this.#target.put(name, content, this.#signal));
     this.#stored = received;
     this.#storedAt = performance.now();
     for (const { end, resolve } of this.#waiting) if (end <= received) resolve();
@@ -99,7 +99,7 @@ export class WalArchive implements WalSink {
     if (partial === "") await this.#target.remove?.(unfinished, this.#signal).catch(() => undefined);
   }
 
-  async #keepTrying(action: () => Promise<void>): Promise<void> {
+  async #retryWithBackoff(action: () => Promise<void>): Promise<void> {
     for (let ticks = 1; ; ticks = Math.min(RETRY_TICKS_MAX, ticks * 2)) {
       try {
         await action();

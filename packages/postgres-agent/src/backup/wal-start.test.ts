@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { segmentName } from "../base-backup/wal-messages.ts";
 import { SEGMENT_BYTES } from "./archive.ts";
-import { whereToStart, type WalSource } from "./wal-start.ts";
+import { archiveStartPoint, type WalSource } from "./wal-start.ts";
 
 const at = (segment: number) => BigInt(segment) * SEGMENT_BYTES;
 const wal = (...segments: readonly (readonly [timeline: number, segment: number, partial?: ".partial"])[]) =>
@@ -39,6 +39,6 @@ describe("where archiving goes on", () => {
     ["with a gap after a partial segment", neverPromoted, wal([1, 5, ".partial"]), [1, 12, true]],
     ["with a gap, on another line of timelines", neverPromoted, wal([7, 40]), [1, 12, true]],
   ])("%s", (_, source, stored, [timeline, segment, gap]) => {
-    expect(whereToStart(stored, source)).toEqual({ timeline, position: at(Number(segment)), gap });
+    expect(archiveStartPoint(stored, source)).toEqual({ timeline, position: at(Number(segment)), gap });
   });
 });

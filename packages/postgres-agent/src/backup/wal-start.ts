@@ -15,7 +15,10 @@ export interface WalSource {
 }
 
 /** Returns where archiving continues: after the last full segment of the newest common timeline. `gap`: the server no longer has the next segment. */
-export function whereToStart(wal: readonly StoredObject[], source: WalSource): WalPoint & { readonly gap: boolean } {
+export function archiveStartPoint(
+  wal: readonly StoredObject[],
+  source: WalSource,
+): WalPoint & { readonly gap: boolean } {
   const chain = [
     ...effectiveEnds(source.history).map(({ timeline, end }) => ({ timeline, end: segmentOf(end) })),
     { timeline: source.timeline, end: undefined },

@@ -17,14 +17,14 @@ function deadlines(next: (known: Known, order: DesiredDatabase) => number): Muta
       };
       return {
         state: (signal) => database.state(signal).then(look),
-        desire: (order, signal) => {
+        setDesired: (order, signal) => {
           const { writable } = order;
-          if (!writable || !seen) return database.desire(order, signal).then(look);
+          if (!writable || !seen) return database.setDesired(order, signal).then(look);
           known.endMs = seen.nowMs + (clock.now() - seen.at) + ttlMs - fenceMarginMs;
           const untilMs = next(known, order);
           known.toldMs = writable.untilMs;
           known.untilMs = untilMs;
-          return database.desire({ ...order, writable: { ...writable, untilMs } }, signal).then(look);
+          return database.setDesired({ ...order, writable: { ...writable, untilMs } }, signal).then(look);
         },
       };
     },
@@ -54,8 +54,8 @@ export const leaseMutants = {
     mutation: {
       database: (database, _ports, { lease: { ttlMs } }) => ({
         state: (signal) => database.state(signal),
-        desire: ({ writable, ...order }, signal) =>
-          database.desire(
+        setDesired: ({ writable, ...order }, signal) =>
+          database.setDesired(
             { ...order, ...(writable && { writable: { ...writable, untilMs: writable.untilMs + ttlMs } }) },
             signal,
           ),

@@ -45,7 +45,7 @@ export function orders(change: (order: DesiredDatabase) => DesiredDatabase): Mut
   return {
     database: (database) => ({
       state: (signal) => database.state(signal),
-      desire: (order, signal) => database.desire(change(order), signal),
+      setDesired: (order, signal) => database.setDesired(change(order), signal),
     }),
   };
 }

@@ -100,7 +100,7 @@ export function openMongodbRepository(database: DatabaseConfiguration, log: Logg
         return outcome;
       });
     });
-    const notSure = (error: unknown): WriteOutcome => ({
+    const failedOutcome = (error: unknown): WriteOutcome => ({
       kind: state.sent ? "unknown" : "not-saved",
       reason: reasonOf(error),
     });
@@ -108,9 +108,9 @@ export function openMongodbRepository(database: DatabaseConfiguration, log: Logg
       const outcome = await withDeadline(writing, writeDeadlineMs);
       if (outcome !== LATE) return outcome;
       state.givenUp = true;
-      return notSure(new GivenUp());
+      return failedOutcome(new GivenUp());
     } catch (error) {
-      return notSure(error);
+      return failedOutcome(error);
     }
   }
 

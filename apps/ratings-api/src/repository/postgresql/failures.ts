@@ -32,7 +32,7 @@ export function explain(error: unknown): Failure {
     ...more,
   });
   // A login that timed out gets more time at the next attempt.
-  if (error instanceof NoConnection) return failure(whyNoConnection(code), { retryable: error.isLoginTimeout });
+  if (error instanceof NoConnection) return failure(connectionFailureReason(code), { retryable: error.isLoginTimeout });
   if (error instanceof NoAnswer)
     return failure("the database did not confirm in time", { certain: false, code: "deadline" });
   if (error instanceof CommitInDoubt) {
@@ -55,7 +55,7 @@ export function unavailable(error: unknown): DatabaseUnavailable {
   return new DatabaseUnavailable(reason, { code, schemaMissing, cause: error });
 }
 
-function whyNoConnection(code: string): string {
+function connectionFailureReason(code: string): string {
   if (code === "57P03") return "the database is starting or stopping";
   if (code === "53300") return "the database has no free connections";
   if (code.startsWith("28")) return "the database rejected the credentials";

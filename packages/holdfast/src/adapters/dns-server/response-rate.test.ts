@@ -3,8 +3,8 @@ import { ResponseRate } from "./response-rate.ts";
 
 it("answers a network so often a second, then drops or truncates, and leaves the others alone (C3)", () => {
   const rate = new ResponseRate(3);
-  const flood = Array.from({ length: 7 }, (_, i) => rate.judge(`192.0.2.${i}`, 1000 + i));
+  const flood = Array.from({ length: 7 }, (_, i) => rate.classify(`192.0.2.${i}`, 1000 + i));
   expect(flood).toEqual(["whole", "whole", "whole", "truncated", "dropped", "truncated", "dropped"]);
-  expect(rate.judge("198.51.100.1", 1500)).toBe("whole");
-  expect(rate.judge("192.0.2.1", 2000)).toBe("whole");
+  expect(rate.classify("198.51.100.1", 1500)).toBe("whole");
+  expect(rate.classify("192.0.2.1", 2000)).toBe("whole");
 });

@@ -17,7 +17,7 @@ export class ResponseRate {
     this.#perSecondMax = perSecondMax;
   }
 
-  judge(address: string, nowMs: number): RateVerdict {
+  classify(address: string, nowMs: number): RateVerdict {
     const second = Math.floor(nowMs / 1000);
     if (second !== this.#second) {
       this.#second = second;

@@ -44,7 +44,7 @@ export async function serveUdp({
   socket.on("message", (query, from) => {
     // A forged source port of 0 cannot be answered.
     if (from.port === 0 || socket.getSendQueueCount() >= PENDING_MAX) return;
-    const verdict = rate.judge(from.address, performance.now());
+    const verdict = rate.classify(from.address, performance.now());
     if (verdict === "dropped") return;
     const out = buffers[next] ?? Buffer.alloc(outOctets.udp);
     const whole = answer(query, out, "udp");

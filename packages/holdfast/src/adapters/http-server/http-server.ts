@@ -7,7 +7,7 @@ import type { RequestHandler } from "../../ports/index.ts";
 const CONNECTIONS = { total: 64, perClient: 16 };
 /** Timeout for idle connections. By default, Node.js checks for them only every 30 s. */
 const QUIET_MS = 5_000;
-const LOOK_MS = 1_000;
+const TIMEOUT_CHECK_MS = 1_000;
 
 /** Serves GET and HEAD requests with a handler. Rejects if the address or port isn't available. */
 export async function serveHttp(options: {
@@ -18,7 +18,11 @@ export async function serveHttp(options: {
   readonly onError: (error: unknown) => void;
 }): Promise<{ readonly port: number; close(): Promise<void> }> {
   const limit = new ConnectionLimit(CONNECTIONS);
-  const timeouts = { requestTimeout: QUIET_MS, headersTimeout: QUIET_MS, connectionsCheckingInterval: LOOK_MS };
+  const timeouts = {
+    requestTimeout: QUIET_MS,
+    headersTimeout: QUIET_MS,
+    connectionsCheckingInterval: TIMEOUT_CHECK_MS,
+  };
   const tryTo = (handle: () => ReturnType<RequestHandler>): ReturnType<RequestHandler> => {
     try {
       return handle();

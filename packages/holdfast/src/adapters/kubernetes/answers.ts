@@ -8,16 +8,16 @@ interface StatusBody {
   readonly message?: string;
 }
 
-export function errorOfAnswer(doing: string, status: number, text: string): ClusterError {
+export function errorOfAnswer(operation: string, status: number, text: string): ClusterError {
   const message = messageOf(text) ?? `the API server returned status ${status}`;
-  return new ClusterError(clusterErrorCode(status, message), describeRefusal(doing, status, message));
+  return new ClusterError(clusterErrorCode(status, message), describeRefusal(operation, status, message));
 }
 
-function describeRefusal(doing: string, status: number, message: string): string {
+function describeRefusal(operation: string, status: number, message: string): string {
   if (status === 401) return "401 Unauthorized: the login has expired, or was revoked";
   // The server's message already names the user, the verb and the object.
   if (status === 403 && message.includes("forbidden")) return message;
-  return `${doing}: ${message}`;
+  return `${operation}: ${message}`;
 }
 
 /** Returns the message of a Status. Ignores other bodies, such as a proxy's error page. */

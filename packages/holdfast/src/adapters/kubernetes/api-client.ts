@@ -13,7 +13,7 @@ export interface ApiRequest {
   readonly body?: unknown;
   readonly contentType?: string;
   /** The operation, for error messages: `apply Deployment ratings/ratings-api`. */
-  readonly doing: string;
+  readonly operation: string;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -56,14 +56,14 @@ export class ApiClient {
     try {
       return JSON.parse(text);
     } catch (cause) {
-      throw new ClusterError("unreachable", `${request.doing}: the response is not JSON`, { cause });
+      throw new ClusterError("unreachable", `${request.operation}: the response is not JSON`, { cause });
     }
   }
 
   /** Returns the body as text, for example a log. */
   async readText(request: ApiRequest): Promise<string> {
     const { status, text } = await this.exchange(request);
-    if (status < 200 || status > 299) throw errorOfAnswer(request.doing, status, text);
+    if (status < 200 || status > 299) throw errorOfAnswer(request.operation, status, text);
     return text;
   }
 
@@ -75,7 +75,7 @@ export class ApiClient {
       response.socket.setKeepAlive(true, 10_000);
       return response;
     }
-    throw errorOfAnswer(request.doing, response.statusCode ?? 0, await readText(response, request.doing));
+    throw errorOfAnswer(request.operation, response.statusCode ?? 0, await readText(response, request.operation));
   }
 
   close(): void {
@@ -88,7 +88,7 @@ export class ApiClient {
     const signal = request.signal === undefined ? timeout : AbortSignal.any([request.signal, timeout]);
     try {
       const response = await this.#open({ ...request, signal }, undefined);
-      const text = await readText(response, request.doing);
+      const text = await readText(response, request.operation);
       return { status: response.statusCode ?? 0, text, date: response.headers.date };
     } catch (error) {
       request.signal?.throwIfAborted();
@@ -172,12 +172,12 @@ function headOf(sent: ClientRequest, timeoutMs: number | undefined): Promise<Inc
   });
 }
 
-async function readText(response: IncomingMessage, doing: string): Promise<string> {
+async function readText(response: IncomingMessage, operation: string): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of response as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > LARGEST_ANSWER_BYTES) throw new ClusterError("invalid", `${doing}: the response is too large`);
+    if (size > LARGEST_ANSWER_BYTES) throw new ClusterError("invalid", `${operation}: the response is too large`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString("utf8");

@@ -71,7 +71,7 @@ export class Discovery {
       const list = (await this.#client.send({
         method: "GET",
         path: groupPath(apiVersion),
-        doing: `list the kinds of ${apiVersion}`,
+        operation: `list the kinds of ${apiVersion}`,
         signal,
       })) as ResourceList;
       // Skip subresources such as `deployments/status`.

@@ -110,7 +110,7 @@ async function watch(
     return client.stream({
       method: "GET",
       path: `${path}?${parameters.toString()}`,
-      doing: `watch ${query.kind}s`,
+      operation: `watch ${query.kind}s`,
       signal: AbortSignal.any([signal, silence.signal]),
     });
   }
@@ -160,7 +160,7 @@ class KnownObjects {
   replaceAll(objects: readonly KubernetesObject[]): void {
     this.#objects.clear();
     for (const object of objects) this.#objects.set(nameOf(object), object);
-    this.#tell();
+    this.#notify();
   }
 
   /** Applies events and returns the new resource version, or undefined if `version` has expired. */
@@ -178,11 +178,11 @@ class KnownObjects {
       if (type === "DELETED") this.#objects.delete(nameOf(object));
       else this.#objects.set(nameOf(object), { ...object, apiVersion, kind });
     }
-    if (changed) this.#tell();
+    if (changed) this.#notify();
     return latest;
   }
 
-  #tell(): void {
+  #notify(): void {
     this.#onChange([...this.#objects.values()]);
   }
 }

@@ -39,13 +39,13 @@ export class KubernetesCluster implements AdministeredCluster {
   async #apply(manifest: Manifest, options: string, signal: AbortSignal | undefined): Promise<KubernetesObject> {
     const reference = referenceTo(manifest);
     const path = `${await this.#objectPath(reference, signal)}?fieldManager=${FIELD_MANAGER}&force=true&fieldValidation=Strict${options}`;
-    const doing = `apply ${describeReference(reference)}`;
+    const operation = `apply ${describeReference(reference)}`;
     return this.#send({
       method: "PATCH",
       path,
       body: manifest,
       contentType: "application/apply-patch+yaml",
-      doing,
+      operation,
       signal,
     });
   }
@@ -53,7 +53,7 @@ export class KubernetesCluster implements AdministeredCluster {
   async get(reference: ObjectReference, signal?: AbortSignal): Promise<KubernetesObject | undefined> {
     const path = await this.#objectPath(reference, signal);
     try {
-      return await this.#send({ method: "GET", path, doing: `get ${describeReference(reference)}`, signal });
+      return await this.#send({ method: "GET", path, operation: `get ${describeReference(reference)}`, signal });
     } catch (error) {
       if (error instanceof ClusterError && error.code === "not-found") return undefined;
       throw error;
@@ -71,7 +71,7 @@ export class KubernetesCluster implements AdministeredCluster {
       method: "POST",
       path,
       body: manifest,
-      doing: `create ${describeReference(reference)}`,
+      operation: `create ${describeReference(reference)}`,
       signal,
     });
   }
@@ -83,7 +83,7 @@ export class KubernetesCluster implements AdministeredCluster {
       method: "PUT",
       path,
       body: manifest,
-      doing: `replace ${describeReference(reference)}`,
+      operation: `replace ${describeReference(reference)}`,
       signal,
     });
   }
@@ -104,7 +104,7 @@ export class KubernetesCluster implements AdministeredCluster {
     return this.#client.readText({
       method: "GET",
       path,
-      doing: `read the log of ${describeReference(reference)}`,
+      operation: `read the log of ${describeReference(reference)}`,
       signal,
     });
   }
@@ -121,7 +121,7 @@ export class KubernetesCluster implements AdministeredCluster {
         method: "DELETE",
         path,
         body,
-        doing: `delete ${describeReference(reference)}`,
+        operation: `delete ${describeReference(reference)}`,
         signal,
       });
     } catch (error) {
@@ -149,7 +149,7 @@ export class KubernetesCluster implements AdministeredCluster {
     const version = await this.#client.exchange({
       method: "GET",
       path: "/version",
-      doing: "get the version",
+      operation: "get the version",
       signal,
     });
     // Reuse the open connection, so that the round trip is short.
@@ -157,7 +157,7 @@ export class KubernetesCluster implements AdministeredCluster {
     const ready = await this.#client.exchange({
       method: "GET",
       path: "/readyz?verbose",
-      doing: "get the readiness checks",
+      operation: "get the readiness checks",
       signal,
     });
     const answeredAt = Date.now();
@@ -184,7 +184,7 @@ export class KubernetesCluster implements AdministeredCluster {
         kind: "SelfSubjectAccessReview",
         spec: { resourceAttributes: { verb, group, resource, ...where } },
       },
-      doing: `check permission to ${verb} ${kind}`,
+      operation: `check permission to ${verb} ${kind}`,
       signal,
     })) as { readonly status: { readonly allowed: boolean } };
     return review.status.allowed;
@@ -225,8 +225,8 @@ export class KubernetesCluster implements AdministeredCluster {
 
 /** The Date header is rounded down to seconds, so add half a second. */
 function clockOf(date: string | undefined, sentAt: number, answeredAt: number): ServerReport["clock"] {
-  const told = Date.parse(date ?? "");
+  const serverMs = Date.parse(date ?? "");
   // The clock offset can't be measured without a Date header.
-  if (Number.isNaN(told)) return { offsetMs: 0, errorMs: Infinity };
-  return { offsetMs: told + 500 - (sentAt + answeredAt) / 2, errorMs: 500 + (answeredAt - sentAt) / 2 };
+  if (Number.isNaN(serverMs)) return { offsetMs: 0, errorMs: Infinity };
+  return { offsetMs: serverMs + 500 - (sentAt + answeredAt) / 2, errorMs: 500 + (answeredAt - sentAt) / 2 };
 }

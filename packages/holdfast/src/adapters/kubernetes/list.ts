@@ -49,7 +49,7 @@ async function listOnce(
     const request = {
       method: "GET",
       path: `${path}?${parameters.toString()}`,
-      doing: `list ${kind}s`,
+      operation: `list ${kind}s`,
       signal,
     } as const;
     const page = (await client.send(request)) as Page;

@@ -115,7 +115,7 @@ class Peer implements Cluster {
     onError: (error: ClusterError) => void = () => undefined,
   ): Promise<void> {
     const onRefused = (error: ClusterError): void => {
-      this.#hear(error);
+      this.#recordError(error);
       // The watch retries internally, and may be the only caller. So it must trigger the reload itself.
       if (this.#failure !== undefined) void this.#readSoon();
       onError(error);
@@ -133,7 +133,7 @@ class Peer implements Cluster {
       this.#failure = undefined;
       return answer;
     } catch (error) {
-      this.#hear(error);
+      this.#recordError(error);
       throw error;
     }
   }
@@ -143,7 +143,7 @@ class Peer implements Cluster {
     return this.#login;
   }
 
-  #hear(error: unknown): void {
+  #recordError(error: unknown): void {
     const code = error instanceof ClusterError ? error.code : undefined;
     if (code === "refused") this.#failure = "refused";
     // Includes errors without a code, which mean that the caller timed out.

@@ -61,7 +61,7 @@ it("asks and tells with the token, on one connection", async () => {
     syncStandbys: [],
     standbys: [],
   } as const;
-  expect(await agent.desire(desired, signal)).toEqual(state);
+  expect(await agent.setDesired(desired, signal)).toEqual(state);
   expect(seen).toEqual(["GET /v1/state Bearer s3cret ", `PUT /v1/desired Bearer s3cret ${JSON.stringify(desired)}`]);
   expect(ports.size).toBe(1);
 });

@@ -22,7 +22,8 @@ export function agentConnector({ timeoutMs: shortestMs = 1000 } = {}): DatabaseC
   return {
     connect: (agent): DatabaseControl => ({
       state: (signal) => ask(agent, "GET", "/v1/state", undefined, signal),
-      desire: (desired: DesiredDatabase, signal) => ask(agent, "PUT", "/v1/desired", JSON.stringify(desired), signal),
+      setDesired: (desired: DesiredDatabase, signal) =>
+        ask(agent, "PUT", "/v1/desired", JSON.stringify(desired), signal),
     }),
     close: () => connections.destroy(),
   };
@@ -34,7 +35,7 @@ export function agentConnector({ timeoutMs: shortestMs = 1000 } = {}): DatabaseC
     body: string | undefined,
     signal: AbortSignal,
   ): Promise<DatabaseState> {
-    const doing = `${method} ${path} of the agent at ${host}:${port}`;
+    const operation = `${method} ${path} of the agent at ${host}:${port}`;
     const headers = {
       authorization: `Bearer ${token}`,
       ...(body !== undefined && {
@@ -51,18 +52,18 @@ export function agentConnector({ timeoutMs: shortestMs = 1000 } = {}): DatabaseC
         const slow = limit.signal.aborted && !signal.aborted;
         if (slow) timeouts.set(name, Math.min(2 * timeoutMs, 4 * shortestMs));
         const reason = slow ? `no answer within ${timeoutMs} ms` : reasonOf(cause);
-        const failure = new Error(`${doing} failed: ${reason}`, { cause });
+        const failure = new Error(`${operation} failed: ${reason}`, { cause });
         throw NOT_TRUSTED.test(reason) ? Object.assign(failure, { code: "unauthorized" }) : failure;
       })
       .finally(limit.end);
     // Shrink the timeout again. It halves every 70 responses.
     timeouts.set(name, Math.max(shortestMs, Math.floor(0.99 * timeoutMs)));
     if (status !== 200 && status !== 202) {
-      const refusal = new Error(`${doing} was refused with ${status}${whyOf(text)}`);
+      const refusal = new Error(`${operation} was refused with ${status}${errorMessageOf(text)}`);
       throw status === 401 ? Object.assign(refusal, { code: "unauthorized" }) : refusal;
     }
     const state = parseState(text);
-    if (state === undefined) throw new Error(`${doing} returned an invalid state`);
+    if (state === undefined) throw new Error(`${operation} returned an invalid state`);
     return state;
   }
 }
@@ -111,7 +112,7 @@ function reasonOf(cause: unknown): string {
 const WHY_MAX = 500;
 
 /** Extracts the agent's error message. For a 409, it distinguishes a stale request from an expired lease. */
-function whyOf(text: string): string {
+function errorMessageOf(text: string): string {
   try {
     const { problems } = JSON.parse(text) as { problems?: unknown };
     return Array.isArray(problems) && problems.length > 0 ? `: ${problems.join("; ").slice(0, WHY_MAX)}` : "";

@@ -2,7 +2,7 @@ import { makeAddonCertificates } from "../addons.ts";
 import type { Register } from "../command.ts";
 import { namedFile } from "../file-argument.ts";
 import { makeFleetSecrets } from "../fleet-secrets.ts";
-import { refuseUnsound } from "../refuse-unsound.ts";
+import { reportDesignErrors } from "../report-design-errors.ts";
 import { addRollOutOptions, rollOut } from "../roll-out.ts";
 import type { RollOutOptions } from "../roll-out.ts";
 import { findDeploymentTargets } from "../site-clusters.ts";
@@ -16,7 +16,7 @@ export const register: Register = (command, terminal) => {
   addFleetFileOptions(addRollOutOptions(command)).action(async (argument: string | undefined, options: Options) => {
     const found = await findDeploymentTargets(namedFile(argument, options), options.context);
     const { format, secrets } = options;
-    if (refuseUnsound(found, { format, consequence: "nothing was applied" }, terminal)) return;
+    if (reportDesignErrors(found, { format, consequence: "nothing was applied" }, terminal)) return;
     const observed = await planFleet(found, options, terminal);
     const prepare = async (signal: AbortSignal): Promise<void> => {
       await makeAddonCertificates(found, observed.plans, signal);

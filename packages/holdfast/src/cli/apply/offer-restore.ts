@@ -7,7 +7,7 @@ import type { FleetPlaces } from "../site-clusters.ts";
 import type { ObservedFleet } from "../target-sites.ts";
 import type { Terminal } from "../terminal.ts";
 
-const LOOK_MS = 500;
+const POLL_MS = 500;
 const REPORT_WITHIN_MS = 15_000;
 
 /** Offers to restore each store that this rollout created empty, if a target has backups of an earlier store with its name. `--yes` never restores. */
@@ -66,6 +66,6 @@ async function archivesOf(
         archives: sites.flatMap(({ status }) => status?.targets.filter(({ earlier }) => earlier) ?? []),
         unread,
       };
-    await sleep(LOOK_MS);
+    await sleep(POLL_MS);
   }
 }

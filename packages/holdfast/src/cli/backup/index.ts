@@ -1,7 +1,13 @@
 import { Option } from "commander";
 import { HoldfastError } from "../../base/index.ts";
 import { formatDuration } from "../../core/spec/index.ts";
-import { askForBackup, backedUpStore, noBackupStatus, placesWithBackups, readSiteBackups } from "../backup-status.ts";
+import {
+  sendBackupRequest,
+  backedUpStore,
+  noBackupStatus,
+  placesWithBackups,
+  readSiteBackups,
+} from "../backup-status.ts";
 import { parseTimeout } from "../change-options.ts";
 import type { Register } from "../command.ts";
 import { addFileArgument, namedFile } from "../file-argument.ts";
@@ -30,11 +36,12 @@ export const register: Register = (command, terminal) => {
       const store = backedUpStore(found.fleet, name);
       const reports = await readSiteBackups(name, placesWithBackups(found.fleet, store, found.places));
       const takers = reports.filter(({ status }) => status?.targets.some(({ relieved }) => relieved !== true));
-      if (takers.length === 0) throw reports.some(({ status }) => status) ? noTaker(name) : noBackupStatus(reports);
+      if (takers.length === 0)
+        throw reports.some(({ status }) => status) ? noBackupSiteError(name) : noBackupStatus(reports);
       const ends = await Promise.all(
         takers.map(async ({ place }) => {
           terminal.err(`  ${place.name}: taking a backup\n`);
-          const { answer } = await askForBackup(place, name, { kind: "backup" }, timeout);
+          const { answer } = await sendBackupRequest(place, name, { kind: "backup" }, timeout);
           terminal.out(`${place.name}: ${answer.message}\n`);
           return answer.state;
         }),
@@ -43,7 +50,7 @@ export const register: Register = (command, terminal) => {
     });
 };
 
-function noTaker(store: string): HoldfastError {
+function noBackupSiteError(store: string): HoldfastError {
   const message = `no site can take a backup of ${store}`;
   return new HoldfastError([{ code: "backup-missing", message, hint: "Check `holdfast backups` for the reason." }]);
 }

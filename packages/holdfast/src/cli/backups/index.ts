@@ -24,8 +24,8 @@ export const register: Register = (command, terminal) => {
       const found = await findClusters(namedFile(argument, options), options.context);
       const stores = await readFleetBackups(found);
       const silent = stores.flatMap(({ sites }) => sites).map(({ status }) => status === undefined);
-      const isWell = !silent.includes(true) && summarizeBackups(stores, new Date()).every(({ healthy }) => healthy);
-      terminal.exitWith(isWell ? 0 : silent.includes(false) ? 1 : 2);
+      const isHealthy = !silent.includes(true) && summarizeBackups(stores, new Date()).every(({ healthy }) => healthy);
+      terminal.exitWith(isHealthy ? 0 : silent.includes(false) ? 1 : 2);
       if (options.format === "json") {
         const report = stores.map(({ store, sites }) => ({
           store,

@@ -1,5 +1,5 @@
 import type { CheckReport } from "../../core/check-report/index.ts";
-import { analyzeDesign, gravestFirst } from "../../core/design-rules/index.ts";
+import { analyzeDesign, sortBySeverity } from "../../core/design-rules/index.ts";
 import { analyzeFaults } from "../../core/fault-analysis/index.ts";
 import { loadFleetWithPackages } from "../fleet-file.ts";
 
@@ -14,7 +14,7 @@ export async function checkFile(
   const { checkChange, compareDesigns } = await import("../../core/change-check/index.ts");
   return {
     ...after,
-    findings: gravestFirst([...after.findings, ...checkChange(before.parsed, after.parsed)]),
+    findings: sortBySeverity([...after.findings, ...checkChange(before.parsed, after.parsed)]),
     change: compareDesigns(before, after),
   };
 }

@@ -1,5 +1,5 @@
 import type { ObservedCluster } from "../../core/cluster-checks/index.ts";
-import type { LostSite } from "../ask-sites.ts";
+import type { LostSite } from "../read-site-statuses.ts";
 import type { Place } from "../site-clusters.ts";
 
 export interface Examined {

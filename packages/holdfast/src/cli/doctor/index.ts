@@ -2,7 +2,7 @@ import { checkClusters } from "../../core/cluster-checks/index.ts";
 import type { ObservedCluster } from "../../core/cluster-checks/index.ts";
 import type { Fleet } from "../../core/spec/index.ts";
 import { readStoredStatus } from "../../controller/index.ts";
-import { ANSWER_MS, lostSite, noneResponds, describeError } from "../ask-sites.ts";
+import { ANSWER_MS, lostSite, noSiteRespondsError, describeError } from "../read-site-statuses.ts";
 import type { Register } from "../command.ts";
 import { addFileArgument, namedFile } from "../file-argument.ts";
 import { formatOption } from "../format-option.ts";
@@ -44,7 +44,7 @@ function collect(site: string, before: readonly string[]): readonly string[] {
 }
 
 /** Timeout, so that a slow cluster doesn't delay the others. */
-const PATIENCE_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 /** An image may have to be pulled first. */
 const POD_MS = 45_000;
 
@@ -91,19 +91,19 @@ export async function examine(
   const examined = await Promise.all(
     asked.map(async (place): Promise<Examined> => {
       try {
-        const signal = AbortSignal.timeout(PATIENCE_MS);
+        const signal = AbortSignal.timeout(TIMEOUT_MS);
         const observed = await observeCluster(place, signal);
         return {
           place,
           observed: readOnly ? observed : { ...observed, ...(await tryContacts(place, observed, await authorities)) },
         };
       } catch (error) {
-        return { place, lost: lostSite(place.name, error, PATIENCE_MS) };
+        return { place, lost: lostSite(place.name, error, TIMEOUT_MS) };
       }
     }),
   );
   const observed = examined.flatMap((each) => each.observed ?? []);
-  if (observed.length === 0) throw noneResponds(examined.flatMap(({ lost }) => lost ?? []));
+  if (observed.length === 0) throw noSiteRespondsError(examined.flatMap(({ lost }) => lost ?? []));
   const findings = checkClusters({ fleet, document }, observed);
   const isBad = findings.some(({ severity }) => severity === "error") || observed.length < examined.length;
   terminal.exitWith(isBad ? 1 : 0);

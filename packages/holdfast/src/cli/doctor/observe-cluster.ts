@@ -121,7 +121,9 @@ async function deniedRequests(
   const denied = [...kinds.values()].map(async ({ request, names }) => {
     const { kind, namespace } = request;
     const needed = kind === "Namespace" || kind === "Secret" ? KEPT_VERBS : VERBS;
-    const answers = await Promise.all(needed.map((verb) => mayAll(cluster, { verb, ...request }, names, signal)));
+    const answers = await Promise.all(
+      needed.map((verb) => isAllowedForAll(cluster, { verb, ...request }, names, signal)),
+    );
     const verbs = needed.filter((_, index) => answers[index] === false);
     return verbs.length === 0 ? [] : [`${verbs.join("/")} ${kind}${namespace === undefined ? "" : ` in ${namespace}`}`];
   });
@@ -129,7 +131,7 @@ async function deniedRequests(
 }
 
 /** The deployer role grants access by object name, so an access review for the whole kind would be denied. */
-async function mayAll(
+async function isAllowedForAll(
   cluster: AdministeredCluster,
   request: AccessRequest,
   names: readonly string[],

@@ -1,4 +1,4 @@
-import { askForChange, storeAt } from "../ask-for-change.ts";
+import { requestChange, storeAt } from "../request-change.ts";
 import { addChangeOptions, recordedReason } from "../change-options.ts";
 import type { ChangeOptions } from "../change-options.ts";
 import type { Register } from "../command.ts";
@@ -23,8 +23,8 @@ export const register: Register = (command, terminal) => {
         storeAt(stores, store, to),
       );
       const consent = { acceptDataLoss, beyondRpo };
-      const wish = { store, kind: "failover", to, reason: recordedReason(reason), timeoutMs: timeout } as const;
-      const report = await askForChange(found, { ...wish, ...consent }, (line) => {
+      const change = { store, kind: "failover", to, reason: recordedReason(reason), timeoutMs: timeout } as const;
+      const report = await requestChange(found, { ...change, ...consent }, (line) => {
         if (format === "text") terminal.err(`  ${line}\n`);
       });
       printChange(report, format, terminal);

@@ -25,7 +25,7 @@ async function write(dir: string, file: string): Promise<void> {
     await writeFile(file, startingFile(fleetName(dir)), { flag: "wx" });
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code;
-    if (code === "EEXIST" && (await isThere(file))) {
+    if (code === "EEXIST" && (await exists(file))) {
       throw new HoldfastError([
         {
           code: "file-exists",
@@ -47,7 +47,7 @@ async function write(dir: string, file: string): Promise<void> {
   }
 }
 
-function isThere(file: string): Promise<boolean> {
+function exists(file: string): Promise<boolean> {
   return stat(file).then(
     () => true,
     () => false,

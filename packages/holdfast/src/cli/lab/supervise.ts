@@ -13,7 +13,7 @@ export type SupervisorMessage =
 
 /** The background process of `lab up --detach`. It has no terminal, and runs until `lab down` or a signal. */
 export async function supervise(file: string, options: UpOptions): Promise<void> {
-  const tell = (message: SupervisorMessage): void => {
+  const sendToParent = (message: SupervisorMessage): void => {
     if (process.connected) process.send?.(message);
   };
   try {
@@ -26,7 +26,7 @@ export async function supervise(file: string, options: UpOptions): Promise<void>
       withUser: false,
       onEvent: (text) => {
         process.stdout.write(`${new Date().toISOString()} ${text}\n`);
-        tell({ kind: "event", text });
+        sendToParent({ kind: "event", text });
       },
     });
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => void lab.down());
@@ -34,10 +34,10 @@ export async function supervise(file: string, options: UpOptions): Promise<void>
     process.once("disconnect", () => void (lab.status().phase === "starting" && lab.down()));
     if (!(await lab.ready))
       throw new HoldfastError([{ code: "lab-ended", message: "the lab was stopped while it was starting" }]);
-    tell({ kind: "ready", status: lab.status() });
+    sendToParent({ kind: "ready", status: lab.status() });
     await lab.ended;
   } catch (error) {
-    tell({ kind: "failed", problems: problemsOf(error) });
+    sendToParent({ kind: "failed", problems: problemsOf(error) });
     throw error;
   } finally {
     if (process.connected) process.disconnect();

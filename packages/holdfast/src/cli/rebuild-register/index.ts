@@ -5,14 +5,14 @@ import { failoverSettings, rebuiltLease } from "../../core/failover/index.ts";
 import type { Lease } from "../../core/failover/index.ts";
 import type { Fleet, PostgresqlStore, SiteName } from "../../core/spec/index.ts";
 import type { PeerClusters } from "../../ports/index.ts";
-import { ANSWER_MS, askSites } from "../ask-sites.ts";
+import { ANSWER_MS, readSiteStatuses } from "../read-site-statuses.ts";
 import { addChangeOptions, recordedReason } from "../change-options.ts";
 import type { ChangeOptions } from "../change-options.ts";
 import type { Register } from "../command.ts";
 import { namedFile } from "../file-argument.ts";
 import { printChange } from "../print-change.ts";
-import { storeAt, untilWritable } from "../ask-for-change.ts";
-import type { ChangeReport } from "../ask-for-change.ts";
+import { storeAt, untilWritable } from "../request-change.ts";
+import type { ChangeReport } from "../request-change.ts";
 import { findClusters } from "../site-clusters.ts";
 import type { FleetPlaces } from "../site-clusters.ts";
 import { summarize } from "../status/summary.ts";
@@ -44,27 +44,28 @@ export async function rebuild(
   { fleet, places }: FleetPlaces,
   store: PostgresqlStore,
   { to, reason, acceptDataLoss = false, timeout }: Pick<Options, "to" | "reason" | "acceptDataLoss" | "timeout">,
-  tell: (line: string) => void,
+  logProgress: (line: string) => void,
 ): Promise<ChangeReport> {
-  const said = {
+  const common = {
     store: store.name,
     kind: "rebuild-register",
     to,
     request: randomUUID(),
     asked: "every voter",
   } as const;
-  const refused = (message: string): ChangeReport => ({ ...said, state: "refused", message });
-  const atSites = summarize(fleet, await askSites(places)).stores.find((each) => each.name === store.name)?.sites ?? [];
-  for (const site of atSites) tell(`${site.site}: ${describe(site)}`);
+  const refused = (message: string): ChangeReport => ({ ...common, state: "refused", message });
+  const atSites =
+    summarize(fleet, await readSiteStatuses(places)).stores.find((each) => each.name === store.name)?.sites ?? [];
+  for (const site of atSites) logProgress(`${site.site}: ${describe(site)}`);
   if (!acceptDataLoss) {
     return refused(
       `acknowledged writes that ${to} doesn't have would be lost, and their number is unknown. Compare the positions above, then add --accept-data-loss`,
     );
   }
-  const options = { proposer: `operator/${said.request}`, voters: places.map(({ name }) => name), store: store.name };
+  const options = { proposer: `operator/${common.request}`, voters: places.map(({ name }) => name), store: store.name };
   const order = {
     to: to as SiteName,
-    request: said.request,
+    request: common.request,
     reason: `the register was rebuilt; ${recordedReason(reason)}`,
     at: new Date().toISOString(),
     terms: atSites.flatMap(({ term }) => (term === undefined ? [] : [term])),
@@ -86,21 +87,21 @@ export async function rebuild(
         `all voters must respond, but ${outcome.voter} doesn't: ${outcome.reason}. If it is lost permanently, remove it from the fleet file first`,
       );
     case "refused":
-      return { ...said, state: "failed", message: `${outcome.reason} at ${outcome.voter}: run the command again` };
+      return { ...common, state: "failed", message: `${outcome.reason} at ${outcome.voter}: run the command again` };
     case "rebuilt":
       break;
   }
-  tell(`all voters have the register of term ${outcome.value.term}`);
+  logProgress(`all voters have the register of term ${outcome.value.term}`);
   const run = { to, store: store.name, members: places, term: outcome.value.term };
   const tookMs = await untilWritable(run, performance.now(), timeout);
   if (tookMs === undefined) {
     return {
-      ...said,
+      ...common,
       state: "failed",
       message: `the register is rebuilt, but ${to} isn't primary yet: check \`holdfast status\``,
     };
   }
-  return { ...said, state: "done", message: `${to} is primary: the register was rebuilt`, tookMs };
+  return { ...common, state: "done", message: `${to} is primary: the register was rebuilt`, tookMs };
 }
 
 function describe({ role, position, term, reason }: StoreAtSite): string {

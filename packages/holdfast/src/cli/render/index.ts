@@ -10,7 +10,7 @@ import type { Register } from "../command.ts";
 import type { Terminal } from "../terminal.ts";
 import { loadFleetWithPackages } from "../fleet-file.ts";
 import { formatOption } from "../format-option.ts";
-import { refuseUnsound } from "../refuse-unsound.ts";
+import { reportDesignErrors } from "../report-design-errors.ts";
 import { OutputFolder, isUpToDate } from "./output-folder.ts";
 import type { Changes } from "./output-folder.ts";
 import { refuseOverwriting } from "./refuse-overwriting.ts";
@@ -67,7 +67,7 @@ export const register: Register = (command, terminal) => {
       };
       const consequence = "nothing was rendered. Fix the errors, or render anyway with --allow-findings";
       const { format } = options;
-      if (options.allowFindings !== true && refuseUnsound(parsed, { format, consequence }, terminal)) return;
+      if (options.allowFindings !== true && reportDesignErrors(parsed, { format, consequence }, terminal)) return;
       const shown = { ...options, out: folder };
       if (options.diff === undefined) {
         const { changes, refused } = writable(folder, () => render(fleet, scope, shown, terminal));

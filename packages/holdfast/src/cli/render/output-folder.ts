@@ -3,7 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import { makeFolder } from "../../adapters/system/index.ts";
 import type { RenderedFile } from "../../core/render/index.ts";
 import { foreignFiles } from "./foreign-files.ts";
-import { digestOf, readIfThere, readRecord, writeRecord } from "./output-record.ts";
+import { digestOf, readIfExists, readRecord, writeRecord } from "./output-record.ts";
 import type { RenderRecord } from "./output-record.ts";
 import { LinkGuard } from "./link-guard.ts";
 import type { FileState } from "./unified-diff.ts";
@@ -74,7 +74,7 @@ export class OutputFolder {
   /** Reads a file's current state. Throws if its path contains a symbolic link. */
   present(path: string): FileState | undefined {
     if (!this.#isNew) this.#links.check(path);
-    const content = this.#isNew ? undefined : readIfThere(join(this.#path, path));
+    const content = this.#isNew ? undefined : readIfExists(join(this.#path, path));
     return content === undefined ? undefined : { content, executable: isExecutable(join(this.#path, path)) };
   }
 
@@ -110,8 +110,8 @@ export class OutputFolder {
     }
     // A crash from here on must not lose track of a file, nor make a rendered file look edited. So until the end, the record lists all files, and
     // has no digest for those being replaced.
-    const onTheirWay = [...added, ...changed, ...removed].map((path) => [path, undefined] as const);
-    if (onTheirWay.length > 0) writeRecord(this.#path, new Map([...owned, ...onTheirWay]));
+    const pending = [...added, ...changed, ...removed].map((path) => [path, undefined] as const);
+    if (pending.length > 0) writeRecord(this.#path, new Map([...owned, ...pending]));
     for (const path of [...added, ...changed]) {
       this.#makeFolder(dirname(join(this.#path, path)));
       renameSync(join(this.#staging, path), join(this.#path, path));

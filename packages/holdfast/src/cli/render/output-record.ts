@@ -16,7 +16,7 @@ export function digestOf(content: string): string {
 
 /** Returns undefined if the folder has no record. If the record is damaged, throws, or returns undefined with `force`. */
 export function readRecord(folder: string, { force }: { readonly force: boolean }): RenderRecord | undefined {
-  const text = readIfThere(join(folder, RECORD));
+  const text = readIfExists(join(folder, RECORD));
   if (text === undefined) return undefined;
   const record = parseRecord(text);
   // The record decides what is deleted, so reject paths that point outside the folder.
@@ -55,14 +55,14 @@ export function writeRecord(folder: string, record: RenderRecord): void {
   const files = Object.fromEntries(sorted.map(([path, digest]) => [path, digest ?? null]));
   const text = `${JSON.stringify({ about, files }, null, 1)}\n`;
   const file = join(folder, RECORD);
-  if (readIfThere(file) === text) return;
+  if (readIfExists(file) === text) return;
   // `wx` doesn't follow a symbolic link.
   rmSync(`${file}.new`, { force: true });
   writeFileSync(`${file}.new`, text, { flag: "wx" });
   renameSync(`${file}.new`, file);
 }
 
-export function readIfThere(file: string): string | undefined {
+export function readIfExists(file: string): string | undefined {
   try {
     return readFileSync(file, "utf8");
   } catch (error) {

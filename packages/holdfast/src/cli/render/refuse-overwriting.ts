@@ -14,7 +14,7 @@ export function refuseOverwriting(
   { format }: { readonly format: "text" | "json" },
   terminal: Terminal,
 ): boolean {
-  const problems = inTheWay(folder, changes);
+  const problems = overwriteProblems(folder, changes);
   if (problems.length === 0) return false;
   terminal.exitWith(1);
   if (format === "json") {
@@ -37,7 +37,7 @@ export function refuseOverwriting(
 
 const HOW = "Show the differences with --diff <dir>. Move the changes to the fleet file, or discard them with --force.";
 
-function inTheWay(folder: string, { changed, edited, unrecorded }: Changes): Problem[] {
+function overwriteProblems(folder: string, { changed, edited, unrecorded }: Changes): Problem[] {
   const unknown = new Set(unrecorded);
   return [
     ...edited.map((path) =>

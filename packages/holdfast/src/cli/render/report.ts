@@ -36,7 +36,7 @@ export function report(changes: Changes, sites: readonly SiteName[], options: Re
     ...added.map((path) => green(`+ ${path}`)),
     ...changed.map((path) => yellow(`~ ${byHand(path)}`)),
     ...removed.map((path) => red(`- ${byHand(path)}`)),
-    ...(check ? oddities(changes, terminal.outColors) : []),
+    ...(check ? untrackedFileNotes(changes, terminal.outColors) : []),
   ]);
   const foreign = changes.foreign.length === 0 ? "" : `, ${changes.foreign.length} unmanaged`;
   const counts = `${added.length} added, ${changed.length} changed, ${removed.length} removed, ${unchanged} unchanged${foreign}`;
@@ -67,11 +67,11 @@ export function reportDiff(diff: string, changes: Changes, { out, format }: Repo
     return;
   }
   terminal.out(colourDiff(diff, terminal.outColors));
-  terminal.err(limited(oddities(changes, terminal.errColors)));
+  terminal.err(limited(untrackedFileNotes(changes, terminal.errColors)));
 }
 
 /** Reasons why a folder isn't up to date although no file would change. */
-function oddities({ foreign, unrecorded }: Changes, { yellow, red }: Colors): string[] {
+function untrackedFileNotes({ foreign, unrecorded }: Changes, { yellow, red }: Colors): string[] {
   const count = unrecorded.length === 1 ? "1 file here" : `${unrecorded.length} files here`;
   return [
     ...(unrecorded.length === 0 ? [] : [yellow(`~ ${RECORD} (missing, or doesn't list ${count})`)]),

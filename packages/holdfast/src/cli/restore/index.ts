@@ -46,16 +46,16 @@ export const register: Register = (command, terminal) => {
       "\nBy default, the store keeps running unchanged. The restored server is named STORE-restored and has the same users and passwords.\nExit code: 0 done, 1 failed, 2 no site responds.",
     )
     .action(async (name: string, argument: string | undefined, options: Options) => {
-      const { file: _, context, yes, ...wish } = options;
+      const { file: _, context, yes, ...restoreOptions } = options;
       const found = await findClusters(namedFile(argument, options), context, (fleet) => backedUpStore(fleet, name));
-      const question = `All changes after ${wish.toTime ?? "the end of the archive"} are undone, and ${name} is down while the data is copied. Type ${name}: `;
+      const question = `All changes after ${restoreOptions.toTime ?? "the end of the archive"} are undone, and ${name} is down while the data is copied. Type ${name}: `;
       const hint = "Run the command again with --yes.";
-      if (wish.inPlace === true && yes !== true && !(await confirm(question, name, terminal, hint))) {
+      if (restoreOptions.inPlace === true && yes !== true && !(await confirm(question, name, terminal, hint))) {
         terminal.err("Nothing was changed.\n");
         terminal.exitWith(1);
         return;
       }
-      await restoreStore(found, name, wish, terminal);
+      await restoreStore(found, name, restoreOptions, terminal);
     });
 };
 

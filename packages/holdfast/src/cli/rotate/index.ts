@@ -56,7 +56,7 @@ export const register: Register = (command, terminal) => {
         scope: only === "passwords" || only === "tokens" ? only : "all",
         logins: only === "logins" || (only === undefined && store === undefined),
         stepTimeoutMs: STEP_TIMEOUT_MS,
-        tell: (text) => terminal.err(`  ${text}\n`),
+        logProgress: (text) => terminal.err(`  ${text}\n`),
       });
       terminal.out(`Renewed in ${((performance.now() - began) / 1000).toFixed(1)} s.\n`);
     });

@@ -51,7 +51,7 @@ export async function simulateInChildren(count: number, task: Task, { chunks, on
       child.once("exit", (code) => reject(new Error(`a simulation process exited with code ${String(code)}`)));
     });
   const children = Array.from({ length: count }, () => startChild(task));
-  const forget = endTogether(children);
+  const forget = killChildrenOnSignal(children);
   try {
     await Promise.all(children.map(work));
   } finally {
@@ -66,7 +66,7 @@ const ENDS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
  * Kills the children when the parent receives a signal, then re-raises it. A busy child would otherwise keep running until its chunk is done.
  * It has nothing to clean up.
  */
-function endTogether(children: readonly ChildProcess[]): () => void {
+function killChildrenOnSignal(children: readonly ChildProcess[]): () => void {
   const end = (signal: NodeJS.Signals): void => {
     for (const child of children) child.kill("SIGKILL");
     forget();

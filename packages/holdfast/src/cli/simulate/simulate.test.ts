@@ -17,7 +17,7 @@ const file = fileURLToPath(new URL("../../../../../examples/ratings/holdfast.yam
 const everybodyPrimary: StartSite = (_site, { database, clock }) => ({
   run: async (signal) => {
     await clock.sleep(400, signal);
-    await database.desire({ role: "primary", term: 1, initialize: true, standbys: [], syncStandbys: [] }, signal);
+    await database.setDesired({ role: "primary", term: 1, initialize: true, standbys: [], syncStandbys: [] }, signal);
     await clock.sleep(1e9, signal);
   },
 });

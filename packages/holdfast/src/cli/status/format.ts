@@ -3,7 +3,7 @@ import { ago, bytes } from "../../lab/index.ts";
 import type { BackupLine } from "../backup-report.ts";
 import type { Terminal } from "../terminal.ts";
 import { wrapLine } from "../wrap.ts";
-import type { Silence } from "../ask-sites.ts";
+import type { Silence } from "../read-site-statuses.ts";
 import type {
   FleetSummary,
   MemberSummary,

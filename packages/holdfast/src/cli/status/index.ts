@@ -1,5 +1,5 @@
 import { Screen } from "../../lab/index.ts";
-import { askSites, noneResponds } from "../ask-sites.ts";
+import { readSiteStatuses, noSiteRespondsError } from "../read-site-statuses.ts";
 import { readFleetBackups } from "../backup-status.ts";
 import { summarizeBackups } from "../backup-report.ts";
 import type { Register } from "../command.ts";
@@ -43,14 +43,14 @@ export async function readStatus(
   terminal: Pick<Terminal, "outColors" | "columns" | "exitWith">,
   now: () => Date = () => new Date(),
 ): Promise<string> {
-  const [answers, reports] = await Promise.all([askSites(found.places), readFleetBackups(found)]);
+  const [answers, reports] = await Promise.all([readSiteStatuses(found.places), readFleetBackups(found)]);
   if (answers.every(({ status }) => status === undefined))
-    throw noneResponds(answers.flatMap(({ lost }) => lost ?? []));
+    throw noSiteRespondsError(answers.flatMap(({ lost }) => lost ?? []));
   const summary = { ...summarize(found.fleet, answers), backups: summarizeBackups(reports, now()) };
-  const isWell =
+  const isHealthy =
     summary.sites.some(({ responds }) => responds) &&
     [...summary.stores, ...summary.replicaSets].every(({ writable }) => writable);
-  terminal.exitWith(isWell ? 0 : 1);
+  terminal.exitWith(isHealthy ? 0 : 1);
   return format === "json" ? `${JSON.stringify(summary, undefined, 2)}\n` : formatSummary(summary, terminal, now());
 }
 

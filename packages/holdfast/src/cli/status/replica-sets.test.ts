@@ -3,7 +3,7 @@ import pc from "picocolors";
 import type { ReplicaSetMember, SiteStatus } from "../../api-contract/index.ts";
 import { parseFleetDocument, placedMongodbMembers } from "../../core/spec/index.ts";
 import { exampleText } from "../../core/spec/testing/examples.ts";
-import type { SiteAnswer } from "../ask-sites.ts";
+import type { SiteAnswer } from "../read-site-statuses.ts";
 import { formatSummary } from "./format.ts";
 import { summarize } from "./summary.ts";
 

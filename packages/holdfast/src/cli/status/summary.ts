@@ -2,7 +2,7 @@ import { currentRole, newestReport } from "../../api-contract/index.ts";
 import type { ReplicaSetMember, StoreReport, StoreStatus, VoterContact } from "../../api-contract/index.ts";
 import { placedMongodbMembers } from "../../core/spec/index.ts";
 import type { Fleet, MongodbStore, PostgresqlStore } from "../../core/spec/index.ts";
-import type { Silence, SiteAnswer } from "../ask-sites.ts";
+import type { Silence, SiteAnswer } from "../read-site-statuses.ts";
 
 /** Output of `holdfast status --format json`. */
 export interface FleetSummary {

@@ -1,4 +1,4 @@
-import { askForChange, storeAt } from "../ask-for-change.ts";
+import { requestChange, storeAt } from "../request-change.ts";
 import { addChangeOptions, recordedReason } from "../change-options.ts";
 import type { ChangeOptions } from "../change-options.ts";
 import type { Register } from "../command.ts";
@@ -14,7 +14,7 @@ export const register: Register = (command, terminal) => {
       const found = await findClusters(namedFile(argument, options), context, ({ stores }) =>
         storeAt(stores, store, to),
       );
-      const wish = {
+      const change = {
         store,
         kind: "switchover",
         to,
@@ -22,7 +22,7 @@ export const register: Register = (command, terminal) => {
         timeoutMs: timeout,
         force,
       } as const;
-      const report = await askForChange(found, wish, (line) => {
+      const report = await requestChange(found, change, (line) => {
         if (format === "text") terminal.err(`  ${line}\n`);
       });
       printChange(report, format, terminal);

@@ -28,7 +28,7 @@ export async function credentialsFor(host: string): Promise<Credentials | undefi
   const config = await readConfig(file);
   const keys = host === "docker.io" ? ["https://index.docker.io/v1/", "docker.io"] : [host, `https://${host}`];
   const helper = keys.map((key) => config.credHelpers?.[key]).find((name) => name !== undefined) ?? config.credsStore;
-  if (helper !== undefined) return askHelper(helper, keys[0] ?? host);
+  if (helper !== undefined) return runCredentialHelper(helper, keys[0] ?? host);
   const entry = keys.map((key) => config.auths?.[key]).find((found) => found !== undefined);
   return entry && fromEntry(entry);
 }
@@ -61,7 +61,7 @@ function fromEntry({ auth, identitytoken, username, password }: Entry): Credenti
 }
 
 /** The protocol of https://github.com/docker/docker-credential-helpers: the host on stdin, JSON on stdout. */
-async function askHelper(name: string, host: string): Promise<Credentials | undefined> {
+async function runCredentialHelper(name: string, host: string): Promise<Credentials | undefined> {
   const program = `docker-credential-${name}`;
   const child = spawn(program, ["get"], { stdio: ["pipe", "pipe", "pipe"] });
   const ended = new Promise<number | null>((resolve, reject) => child.on("error", reject).on("close", resolve));

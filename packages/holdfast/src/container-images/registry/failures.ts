@@ -55,8 +55,8 @@ interface Refusal {
 
 /** Converts a registry's error response to a problem with a next step. */
 export function refusalProblem({ host, action, status, body }: Refusal): Problem {
-  const said = registryMessage(body);
-  const answer = `${host} refused to ${action}: ${status}${said === undefined ? "" : ` ${said}`}`;
+  const detail = registryMessage(body);
+  const answer = `${host} refused to ${action}: ${status}${detail === undefined ? "" : ` ${detail}`}`;
   if (status === 401 || status === 403)
     return {
       code: "registry-login",

@@ -51,7 +51,7 @@ async function tryToRebuild<T>(
   signal: AbortSignal,
 ): Promise<RebuildOutcome<T>> {
   const clients = voters.map((name) => new VoterClient<T>(name, store, peers));
-  const askAll = (request: VoteRequest<T>) => askEvery(clients, request, signal);
+  const askAll = (request: VoteRequest<T>) => sendToAllVoters(clients, request, signal);
 
   const read = await askAll({ kind: "read" });
   if (read.kind !== "answered") return read;
@@ -76,7 +76,7 @@ type Asked<T> =
   | { readonly kind: "silent" | "refused"; readonly voter: string; readonly reason: string };
 
 /** Sends the request to all voters. Returns all responses, or the first voter that failed or refused. */
-async function askEvery<T>(
+async function sendToAllVoters<T>(
   clients: readonly VoterClient<T>[],
   request: VoteRequest<T>,
   signal: AbortSignal,

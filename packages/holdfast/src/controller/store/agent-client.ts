@@ -42,8 +42,8 @@ export class AgentClient implements DatabaseControl {
     return this.#ask((agent) => agent.state(signal), signal);
   }
 
-  desire(desired: DesiredDatabase, signal: AbortSignal): Promise<DatabaseState> {
-    return this.#ask((agent) => agent.desire(desired, signal), signal);
+  setDesired(desired: DesiredDatabase, signal: AbortSignal): Promise<DatabaseState> {
+    return this.#ask((agent) => agent.setDesired(desired, signal), signal);
   }
 
   async #ask(request: (agent: DatabaseControl) => Promise<DatabaseState>, signal: AbortSignal): Promise<DatabaseState> {

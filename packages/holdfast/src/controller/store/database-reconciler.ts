@@ -104,7 +104,7 @@ export class DatabaseReconciler {
     const at = clock.now();
     const request = { ...desired, ...(writable && { writable }) };
     await this.#ask(
-      () => database.desire(request, signal),
+      () => database.setDesired(request, signal),
       signal,
       () => (this.#sent = { text, at }),
     );

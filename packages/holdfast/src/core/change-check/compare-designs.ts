@@ -83,8 +83,8 @@ function compareCapability(capability: Capability, before: FaultAnalysis, after:
     availability: difference(old?.availability, now?.availability),
     downtimeMsPerYear: difference(old?.downtimeMsPerYear, now?.downtimeMsPerYear),
     cutSets: {
-      appeared: setsMissingFrom(sets(old), sets(now)).map((set) => inWords(set, after)),
-      gone: setsMissingFrom(sets(now), sets(old)).map((set) => inWords(set, before)),
+      appeared: setsMissingFrom(sets(old), sets(now)).map((set) => componentLabels(set, after)),
+      gone: setsMissingFrom(sets(now), sets(old)).map((set) => componentLabels(set, before)),
     },
   };
   const same =
@@ -101,7 +101,7 @@ function keyOfSet(set: readonly string[]): string {
   return JSON.stringify(set.toSorted());
 }
 
-function inWords(set: readonly string[], { components }: FaultAnalysis): string[] {
+function componentLabels(set: readonly string[], { components }: FaultAnalysis): string[] {
   return set.map((id) => components.find((component) => component.id === id)?.label ?? id);
 }
 

@@ -1,5 +1,5 @@
 import type { Finding } from "../design-rules/index.ts";
-import { gravestFirst } from "../design-rules/index.ts";
+import { sortBySeverity } from "../design-rules/index.ts";
 import type { ParsedFleet } from "../spec/index.ts";
 import { formatPath } from "../spec/index.ts";
 import type { ObservedCluster } from "./cluster-check.ts";
@@ -19,7 +19,7 @@ export function checkClusters(
   const found = clusters.flatMap((cluster) =>
     clusterChecks.flatMap((check) => {
       const others = clusters.filter((other) => other !== cluster);
-      return [...check.judge(cluster, fleet, others)].map((problem): ClusterFinding => {
+      return [...check.evaluate(cluster, fleet, others)].map((problem): ClusterFinding => {
         const site = cluster.member.name;
         const index = fleet.sites.findIndex(({ name }) => name === site);
         const path = problem.path ?? (index < 0 ? ["witness", "name"] : ["sites", index, "name"]);
@@ -38,5 +38,5 @@ export function checkClusters(
       });
     }),
   );
-  return gravestFirst(found);
+  return sortBySeverity(found);
 }

@@ -6,7 +6,7 @@ import type { Contact } from "../contacts/index.ts";
 
 /** A requirement for a live cluster. To add one, create `checks/<id>.ts` and add a line to registry.ts. Checks only evaluate what was observed. */
 export interface ClusterCheck extends Pick<RuleText, "id" | "severity" | "asks" | "why"> {
-  judge(cluster: ObservedCluster, fleet: Fleet, others: readonly ObservedCluster[]): Iterable<Violation>;
+  evaluate(cluster: ObservedCluster, fleet: Fleet, others: readonly ObservedCluster[]): Iterable<Violation>;
 }
 
 export interface ObservedCluster {

@@ -71,7 +71,7 @@ export function isReady(status: Node["status"]): boolean {
 }
 
 /** Returns the free capacity of each available node. Ignores the fleet's existing pods, because they will be replaced. */
-export function freeRoom(nodes: readonly Node[], pods: readonly Pod[], fleet: string): readonly Room[] {
+export function freeCapacity(nodes: readonly Node[], pods: readonly Pod[], fleet: string): readonly Room[] {
   const takes = ({ spec, status }: Node) =>
     spec.unschedulable !== true &&
     !(spec.taints ?? []).some(({ effect }) => effect !== "PreferNoSchedule") &&
@@ -95,7 +95,7 @@ export function freeRoom(nodes: readonly Node[], pods: readonly Pod[], fleet: st
 }
 
 /** Returns the first pod that doesn't fit, or undefined if all do. Places the largest pods first, each on the node with the most free capacity. */
-export function firstWithoutRoom(pods: readonly WantedPod[], rooms: readonly Room[]): WantedPod | undefined {
+export function firstUnschedulable(pods: readonly WantedPod[], rooms: readonly Room[]): WantedPod | undefined {
   const left = rooms.map(({ cpuMillicores, memoryBytes }) => ({ cpuMillicores, memoryBytes }));
   const largestFirst = pods.toSorted((a, b) => b.memoryBytes - a.memoryBytes || b.cpuMillicores - a.cpuMillicores);
   return largestFirst.find((pod) => {

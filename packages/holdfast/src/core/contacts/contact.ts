@@ -69,7 +69,7 @@ export function contactTargets(
           : { host: dataHost, port: peeringPort, to: name, part: "database" as const },
       );
       const backups = fleet.backups.flatMap(({ store, targets, port }) =>
-        dataHost === undefined || !targets.includes(name) || !keepsFor(fleet, store, self, targets, name)
+        dataHost === undefined || !targets.includes(name) || !sendsBackupsTo(fleet, store, self, targets, name)
           ? []
           : { host: dataHost, port, to: name, part: "backups" as const },
       );
@@ -85,7 +85,7 @@ export function contactTargets(
 }
 
 /** True if `self` sends the store's backups to `target`. Backups go to the first target that is another site. */
-function keepsFor(
+function sendsBackupsTo(
   { stores }: Fleet,
   name: string,
   self: SiteName,

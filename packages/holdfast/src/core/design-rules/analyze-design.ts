@@ -15,7 +15,7 @@ export interface DesignCheck {
   readonly faults?: FaultAnalysis;
 }
 
-const GRAVEST_FIRST: readonly Severity[] = ["error", "warning", "advice"];
+const SEVERITY_ORDER: readonly Severity[] = ["error", "warning", "advice"];
 
 /** Returns all findings of all rules, including suppressed ones: most severe first, then in the order of the file. */
 export function analyzeDesign(
@@ -40,7 +40,7 @@ export function analyzeDesign(
     })),
   );
   const ids = designRules.map((rule) => rule.id);
-  return gravestFirst(applySuppressions(findings, parsed, { today, known: ids }));
+  return sortBySeverity(applySuppressions(findings, parsed, { today, known: ids }));
 }
 
 /** Combines findings that are the same for several sites. */
@@ -50,10 +50,10 @@ function distinct(violations: Iterable<Violation>): readonly Violation[] {
   return [...byText.values()];
 }
 
-export function gravestFirst<T extends Finding>(findings: readonly T[]): T[] {
+export function sortBySeverity<T extends Finding>(findings: readonly T[]): T[] {
   return findings.toSorted(
     (a, b) =>
-      GRAVEST_FIRST.indexOf(a.severity) - GRAVEST_FIRST.indexOf(b.severity) ||
+      SEVERITY_ORDER.indexOf(a.severity) - SEVERITY_ORDER.indexOf(b.severity) ||
       a.at.line - b.at.line ||
       a.at.column - b.at.column,
   );

@@ -20,13 +20,13 @@ export function* shortageViolations(capacity: readonly CapacityAnalysis[], when:
     const nodes = shortages.find(({ resource }) => resource === "nodes");
     yield {
       path: first.path,
-      message: `${when}, ${first.site} doesn't have enough capacity: ${shortages.map(inWords).join(", ")}`,
+      message: `${when}, ${first.site} doesn't have enough capacity: ${shortages.map(shortageText).join(", ")}`,
       hint: hintFor(first, nodes),
     };
   }
 }
 
-function inWords({ resource, needed, available, unit }: Shortage): string {
+function shortageText({ resource, needed, available, unit }: Shortage): string {
   const what = resource === "cpu" || resource === "memory" ? `${unit} of ${resource}` : `${unit}${suffix(resource)}`;
   return `${needed} ${what} needed, ${available} available`;
 }

@@ -52,10 +52,10 @@ export function isBelow(host: string, domain: string): boolean {
 
 /** Returns the site where a host runs, by its address, its network or its Hub's names; undefined if the file doesn't show it. */
 export function siteOfHost({ sites }: Pick<Fleet, "sites">, host: string): Site | undefined {
-  return sites.find((site) => standsAt(site, host.toLowerCase()));
+  return sites.find((site) => hostsAddress(site, host.toLowerCase()));
 }
 
-function standsAt({ addresses, network, platform }: Site, host: string): boolean {
+function hostsAddress({ addresses, network, platform }: Site, host: string): boolean {
   const { ingress, dns, peering } = addresses;
   const own = [ingress?.host, dns?.host, peering.ingress?.host, peering.kubernetesApi?.host, peering.dataHost];
   if (own.includes(host)) return true;

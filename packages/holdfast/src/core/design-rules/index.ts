@@ -1,4 +1,4 @@
-export { analyzeDesign, gravestFirst } from "./analyze-design.ts";
+export { analyzeDesign, sortBySeverity } from "./analyze-design.ts";
 export type { Finding } from "./finding.ts";
 export { requirements } from "./pattern-requirements.ts";
 export type { Requirement } from "./pattern-requirements.ts";

@@ -13,32 +13,32 @@ import { nodesFor, requestsAt, smallestWorker } from "./node-room.ts";
  */
 export function analyzeCapacity(fleet: Fleet): readonly CapacityAnalysis[] {
   const several = fleet.sites.length > 1;
-  const afterSite = several ? fleet.sites.map((site, index) => judge(fleet, site, index, "site")) : [];
+  const afterSite = several ? fleet.sites.map((site, index) => analyzeSite(fleet, site, index, "site")) : [];
   const bySite = fleet.sites.slice(several ? 0 : fleet.sites.length).map((lost): CapacityAnalysis => {
     const others = afterSite.filter(({ site }) => site !== lost);
     return { lost: { kind: "site", site: lost.name }, ...summary(others) };
   });
   const byHost = fleet.sites.flatMap((site, index): CapacityAnalysis[] =>
     isHubSite(site)
-      ? [{ lost: { kind: "host", site: site.name, host: 1 }, ...summary([judge(fleet, site, index, "host")]) }]
+      ? [{ lost: { kind: "host", site: site.name, host: 1 }, ...summary([analyzeSite(fleet, site, index, "host")]) }]
       : [],
   );
   return [...bySite, ...byHost];
 }
 
-interface SiteJudgement {
+interface SiteCapacity {
   readonly site: Site;
   /** Undefined if the file doesn't describe the site's cluster. */
   readonly shortages: readonly Shortage[] | undefined;
 }
 
-function summary(sites: readonly SiteJudgement[]): Omit<CapacityAnalysis, "lost"> {
+function summary(sites: readonly SiteCapacity[]): Omit<CapacityAnalysis, "lost"> {
   const shortages = sites.flatMap((one) => one.shortages ?? []);
   const unknownSites = sites.filter((one) => one.shortages === undefined).map(({ site }) => site.name);
   return { fits: shortages.length > 0 ? "no" : unknownSites.length > 0 ? "unknown" : "yes", shortages, unknownSites };
 }
 
-function judge(fleet: Fleet, site: Site, index: number, lost: "site" | "host"): SiteJudgement {
+function analyzeSite(fleet: Fleet, site: Site, index: number, lost: "site" | "host"): SiteCapacity {
   const ceiling = lost === "site" ? replicaShortage(fleet, site) : [];
   const node = site.cluster === undefined ? undefined : smallestWorker(site.cluster);
   if (site.cluster === undefined || node === undefined) {

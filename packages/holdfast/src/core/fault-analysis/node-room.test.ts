@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { nodesFor, roomOfNode } from "./node-room.ts";
+import { nodesFor, allocatableOf } from "./node-room.ts";
 
 describe("what pods may use of a node (R50)", () => {
   // The page's own table of CPU, and its example of 7 GiB: 25 % of 4, 20 % of 3, and 750 MiB are kept.
@@ -9,7 +9,7 @@ describe("what pods may use of a node (R50)", () => {
     [64, 256, 63.26, 256 - (1 + 0.8 + 0.8 + 6.72 + 2.56) - 0.732],
     [1, 0.75, 0.94, 0],
   ])("%d vCPUs and %d GiB", (vCpus, memoryGiB, cpu, left) => {
-    const room = roomOfNode({ vCpus, memoryGiB });
+    const room = allocatableOf({ vCpus, memoryGiB });
     expect(room.cpu).toBeCloseTo(cpu, 6);
     expect(room.memoryGiB).toBeCloseTo(left, 2);
   });

@@ -14,7 +14,7 @@ export interface Room {
  * its size, and 750 MiB as the threshold for evictions: learn.microsoft.com/azure/aks/node-resource-reservations, for AKS before 1.29. AKS Engine
  * reserves less by default, so the result is conservative.
  */
-export function roomOfNode({ vCpus, memoryGiB }: Pick<VmSize, "vCpus" | "memoryGiB">): Room {
+export function allocatableOf({ vCpus, memoryGiB }: Pick<VmSize, "vCpus" | "memoryGiB">): Room {
   return {
     cpu: Math.max(0, vCpus - reservedCpu(vCpus)),
     memoryGiB: Math.max(0, memoryGiB - reservedMemoryGiB(memoryGiB) - EVICTION_GIB),
@@ -57,7 +57,7 @@ function reservedMemoryGiB(memoryGiB: number): number {
 
 /** Returns the smallest of the cluster's workers, to be conservative. Undefined for a size that the Hub doesn't have. */
 export function smallestWorker({ workerPools }: Cluster): Room | undefined {
-  const rooms = workerPools.map(({ vmSize }) => vmSizeOf(vmSize)).map((size) => size && roomOfNode(size));
+  const rooms = workerPools.map(({ vmSize }) => vmSizeOf(vmSize)).map((size) => size && allocatableOf(size));
   if (rooms.some((room) => room === undefined)) return undefined;
   return rooms.reduce<Room | undefined>(
     (least, room) =>

@@ -27,11 +27,11 @@ export function steeringTerms({ traffic }: Fleet): readonly RecoveryTerm[] {
       ms: probe.fall * probe.intervalMs + probe.timeoutMs,
       from: "traffic.probe: fall × interval + timeout",
     },
-    resolversForget(traffic),
+    dnsCacheTerm(traffic),
   ];
 }
 
-function resolversForget({ ttlSeconds }: Fleet["traffic"]): RecoveryTerm {
+function dnsCacheTerm({ ttlSeconds }: Fleet["traffic"]): RecoveryTerm {
   return { name: "cached DNS answers expire", ms: ttlSeconds * 1_000, from: "traffic.ttl" };
 }
 
@@ -72,7 +72,7 @@ function mongodbElection({ electionTimeoutMs }: MongodbStore, at: string): reado
 }
 
 /** A standby that doesn't respond blocks commits until the primary continues without it. */
-export function heldUpTerms(store: Store, at: string): readonly RecoveryTerm[] {
+export function blockedCommitTerms(store: Store, at: string): readonly RecoveryTerm[] {
   if (store.engine === "mongodb" || store.durability === "local-only" || store.sites.length < 2) return [];
   const { graceMs } = settingsOf(store);
   return [{ name: "commits wait for the failed standby", ms: graceMs, from: `${at}.lease: 2 × renew + fenceMargin` }];
@@ -104,7 +104,7 @@ export function outOfStepTerms({ traffic }: Fleet, store: Store, at: string): re
       from: "2 × the reply interval of 1 s",
     },
     { name: "the primary continues without the standby", ms: graceMs, from: `${at}.lease: 2 × renew + fenceMargin` },
-    resolversForget(traffic),
+    dnsCacheTerm(traffic),
   ];
 }
 

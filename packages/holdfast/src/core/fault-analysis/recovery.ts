@@ -3,7 +3,7 @@ import type { FleetStructure } from "./capability-structures.ts";
 import type { FaultComponent, FaultKind, RecoveryEstimate, RecoverySum, RecoveryTerm } from "./fault-analysis.ts";
 import {
   backupAgeTerms,
-  heldUpTerms,
+  blockedCommitTerms,
   lossTerms,
   outOfStepTerms,
   repairTerms,
@@ -99,11 +99,11 @@ class Estimator {
   #placesLost(fault: FaultKind, lost: string, ids: readonly string[], names: readonly SiteName[]): RecoveryEstimate {
     const store = this.#view?.store;
     const losesPrimary = this.#view !== undefined && names.includes(this.#view.preferred);
-    const holdsUp = store?.engine === "postgresql" && names.some((name) => store.sites.includes(name));
+    const blocksCommits = store?.engine === "postgresql" && names.some((name) => store.sites.includes(name));
     const data = () => {
       if (store === undefined) return [];
       if (losesPrimary) return siteTakeoverTerms(this.#fleet, store, this.#at);
-      return holdsUp ? heldUpTerms(store, this.#at) : [];
+      return blocksCommits ? blockedCommitTerms(store, this.#at) : [];
     };
     return this.#estimate({
       fault,
@@ -158,7 +158,7 @@ class Estimator {
         const isStandby = store.engine === "postgresql" && store.sites.includes(other);
         // Users at the other end can't reach the primary until they are sent to its site.
         const steers = this.#structure.fronts.some(({ member }) => member.name === other);
-        const data = isStandby ? heldUpTerms(store, this.#at) : [];
+        const data = isStandby ? blockedCommitTerms(store, this.#at) : [];
         return this.#estimate({
           fault: "link-cut",
           lost: part.label,
@@ -199,7 +199,7 @@ class Estimator {
   #estimate({ fault, lost, parts, steering, data, losesPrimary }: Fault): RecoveryEstimate {
     const { objectives } = this.#fleet;
     const store = this.#view?.store;
-    const { needs, terms, meanwhile } = this.#wayBack(parts, data, steering);
+    const { needs, terms, meanwhile } = this.#recoveryPath(parts, data, steering);
     const loss = losesPrimary && store !== undefined ? lossTerms(store, this.#at) : [];
     return {
       fault,
@@ -212,15 +212,15 @@ class Estimator {
     };
   }
 
-  #wayBack(
+  #recoveryPath(
     parts: readonly FaultComponent[],
     data: readonly RecoveryTerm[],
     steering: readonly RecoveryTerm[],
-  ): WayBack {
-    if (this.#survives(this.#served, parts)) return alongside(data, steering);
-    const repair: WayBack = { needs: "repair", terms: slowestRepair(parts), meanwhile: [] };
+  ): RecoveryPath {
+    if (this.#survives(this.#served, parts)) return inParallel(data, steering);
+    const repair: RecoveryPath = { needs: "repair", terms: slowestRepair(parts), meanwhile: [] };
     if (!this.#survives(this.#servedByHand, parts)) return repair;
-    const byHand: WayBack = { needs: "operator", ...alongside([...data, ...votesTakenTerms()], steering) };
+    const byHand: RecoveryPath = { needs: "operator", ...inParallel([...data, ...votesTakenTerms()], steering) };
     return total(byHand.terms) < total(repair.terms) ? byHand : repair;
   }
 
@@ -246,7 +246,7 @@ function hasServer(store: Store, site: SiteName): boolean {
 }
 
 /** Steps until users can read and write again. */
-interface WayBack {
+interface RecoveryPath {
   /** Undefined if the fleet recovers automatically. */
   readonly needs?: "operator" | "repair";
   readonly terms: readonly RecoveryTerm[];
@@ -254,7 +254,7 @@ interface WayBack {
 }
 
 /** Parallel steps take as long as the longest of them. */
-function alongside(a: readonly RecoveryTerm[], b: readonly RecoveryTerm[]): WayBack {
+function inParallel(a: readonly RecoveryTerm[], b: readonly RecoveryTerm[]): RecoveryPath {
   return total(a) >= total(b) ? { terms: a, meanwhile: b } : { terms: b, meanwhile: a };
 }
 

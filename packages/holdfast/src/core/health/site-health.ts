@@ -49,14 +49,14 @@ export function step(health: SiteHealth, sample: ProbeSample, thresholds: Thresh
   if (sample.ok === (health.verdict === "up") && health.verdict !== "unknown") {
     return health.contradictions === 0 ? health : { ...health, contradictions: 0 };
   }
-  if (sample.ok && health.verdict === "unknown") return turned("up", sample, now);
+  if (sample.ok && health.verdict === "unknown") return withVerdict("up", sample, now);
   const contradictions = health.contradictions + 1;
   if (contradictions < (sample.ok ? thresholds.rise : thresholds.fall)) return { ...health, contradictions };
-  return turned(sample.ok ? "up" : "down", sample, now);
+  return withVerdict(sample.ok ? "up" : "down", sample, now);
 }
 
 /** A site whose last probe failed is probed this many times more often. */
-const DOUBT_FACTOR = 4;
+const SUSPECT_PROBE_FACTOR = 4;
 
 /**
  * Returns the time until the next probe. After the first failure of a healthy site, probes are more frequent (like HAProxy's `fastinter`). So an outage is
@@ -64,9 +64,9 @@ const DOUBT_FACTOR = 4;
  * hurry to send users to it.
  */
 export function probeIntervalMs(health: SiteHealth, intervalMs: number): number {
-  return health.verdict !== "down" && health.contradictions > 0 ? intervalMs / DOUBT_FACTOR : intervalMs;
+  return health.verdict !== "down" && health.contradictions > 0 ? intervalMs / SUSPECT_PROBE_FACTOR : intervalMs;
 }
 
-function turned(verdict: Verdict, sample: ProbeSample, now: Instant): SiteHealth {
+function withVerdict(verdict: Verdict, sample: ProbeSample, now: Instant): SiteHealth {
   return { verdict, since: now, contradictions: 0, reason: sample.reason };
 }

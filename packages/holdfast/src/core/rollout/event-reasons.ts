@@ -54,10 +54,10 @@ function timeOf({ lastTimestamp, eventTime }: Event): string {
 const NO_VOLUME =
   /didn't find available persistent volumes|no persistent volumes available|no volume plugin matched|storageclass\S* "[^"]*" not found/;
 /** Possibly temporary: a node with a suitable volume may become schedulable. */
-const MAY_PASS = /Insufficient|taint|unschedulable/;
+const MAYBE_TRANSIENT = /Insufficient|taint|unschedulable/;
 const NO_VOLUME_MS = 60_000;
 
 /** Returns after how long an object with this reason counts as failed, or undefined if it may still recover without an operator. */
 export function giveUpVolumeAfterMs(reason: string): number | undefined {
-  return NO_VOLUME.test(reason) && !MAY_PASS.test(reason) ? NO_VOLUME_MS : undefined;
+  return NO_VOLUME.test(reason) && !MAYBE_TRANSIENT.test(reason) ? NO_VOLUME_MS : undefined;
 }

@@ -4,7 +4,7 @@ export { describeEvents, explainedBy, giveUpVolumeAfterMs } from "./event-reason
 export { changeOf, isEarlierContent, refusedChange } from "./object-change.ts";
 export type { ObjectChange, ShownField } from "./object-change.ts";
 export { describePodProblem, giveUpAfterMs, newestPods } from "./pod-problem.ts";
-export { hasReadiness, isExpiring, judgeReadiness } from "./readiness.ts";
+export { hasReadiness, isExpiring, evaluateReadiness } from "./readiness.ts";
 export type { Readiness } from "./readiness.ts";
 export { replacementOf } from "./replacement.ts";
 export { rolloutOrder } from "./rollout-order.ts";

@@ -3,7 +3,7 @@ import { conditionOf } from "./workload-status.ts";
 import type { ContainerStatus, Observed } from "./workload-status.ts";
 
 /** Normal reasons for a container that is starting. */
-const ON_ITS_WAY = new Set(["ContainerCreating", "PodInitializing"]);
+const STARTING_REASONS = new Set(["ContainerCreating", "PodInitializing"]);
 const LONGEST_MESSAGE = 200;
 
 /** Returns why a pod isn't ready, as reported by Kubernetes, or undefined if it is. */
@@ -58,7 +58,7 @@ export function podsOf<Pod extends Manifest>(workload: Manifest, pods: readonly 
 function describeContainer({ state, lastState, restartCount = 0 }: ContainerStatus): string | undefined {
   const { waiting, terminated } = state ?? {};
   const before = lastState?.terminated;
-  if (waiting?.reason !== undefined && !ON_ITS_WAY.has(waiting.reason)) {
+  if (waiting?.reason !== undefined && !STARTING_REASONS.has(waiting.reason)) {
     const exit =
       waiting.reason === "CrashLoopBackOff" && before?.exitCode !== undefined
         ? `exit code ${before.exitCode}`

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Manifest } from "../cluster-objects/index.ts";
-import { hasReadiness, judgeReadiness } from "./readiness.ts";
+import { hasReadiness, evaluateReadiness } from "./readiness.ts";
 
 const object = (apiVersion: string, kind: string, rest: object): Manifest => ({
   apiVersion,
@@ -52,7 +52,7 @@ describe("a Deployment", () => {
       "failed: no progress for too long, 0 of 2 replicas ready",
     ],
   ])("that %s", (_, status, expected) => {
-    expect(text(judgeReadiness(deployment(status)))).toBe(expected);
+    expect(text(evaluateReadiness(deployment(status)))).toBe(expected);
   });
 
   it("says what keeps its own pods, at most three of them", () => {
@@ -65,11 +65,11 @@ describe("a Deployment", () => {
         ],
       });
     const other = pod("other", { phase: "Pending" }, { app: "api" });
-    expect(text(judgeReadiness(starting, [backOff("b"), backOff("a"), other]))).toBe(
+    expect(text(evaluateReadiness(starting, [backOff("b"), backOff("a"), other]))).toBe(
       "waiting: 0 of 2 replicas ready; pod a: ImagePullBackOff: no such image; pod b: ImagePullBackOff: no such image",
     );
     const five = ["a", "b", "c", "d", "e"].map(backOff);
-    expect(text(judgeReadiness(starting, five))).toMatch(/pod c: .*; 2 more pods$/);
+    expect(text(evaluateReadiness(starting, five))).toMatch(/pod c: .*; 2 more pods$/);
   });
 });
 
@@ -87,7 +87,7 @@ describe("a StatefulSet", () => {
       "ready",
     ],
   ])("%s", (_, status, expected) => {
-    expect(text(judgeReadiness(set(status)))).toBe(expected);
+    expect(text(evaluateReadiness(set(status)))).toBe(expected);
   });
 });
 
@@ -100,7 +100,7 @@ describe("a DaemonSet", () => {
     ["that is done", {}, "ready"],
   ])("%s", (_, status, expected) => {
     const daemonSet = object("apps/v1", "DaemonSet", { spec: { selector }, status: { ...done, ...status } });
-    expect(text(judgeReadiness(daemonSet))).toBe(expected);
+    expect(text(evaluateReadiness(daemonSet))).toBe(expected);
   });
 });
 
@@ -150,7 +150,7 @@ describe("a Pod", () => {
     ["that is done", { phase: "Succeeded" }, "ready"],
     ["that is ready", { phase: "Running", conditions: [{ type: "Ready", status: "True" }] }, "ready"],
   ])("%s", (_, status, expected) => {
-    expect(text(judgeReadiness(pod("p", status)))).toBe(expected);
+    expect(text(evaluateReadiness(pod("p", status)))).toBe(expected);
   });
 });
 
@@ -191,7 +191,7 @@ describe("others", () => {
     ],
     [object("networking.k8s.io/v1", "Ingress", {}), "ready"],
   ])("%#", (subject, expected) => {
-    expect(text(judgeReadiness(subject))).toBe(expected);
+    expect(text(evaluateReadiness(subject))).toBe(expected);
   });
 
   it("is only waited for where there is something to wait for", () => {
@@ -202,6 +202,6 @@ describe("others", () => {
   });
 });
 
-function text(readiness: ReturnType<typeof judgeReadiness>): string {
+function text(readiness: ReturnType<typeof evaluateReadiness>): string {
   return readiness.kind === "ready" ? "ready" : `${readiness.kind}: ${readiness.reason}`;
 }

@@ -14,28 +14,28 @@ const READY: Readiness = { kind: "ready" };
 const waiting = (reason: string): Readiness => ({ kind: "waiting", reason });
 const failed = (reason: string): Readiness => ({ kind: "failed", reason });
 
-type Judge = (object: Observed, pods: readonly Observed[]) => Readiness;
+type ReadinessCheck = (object: Observed, pods: readonly Observed[]) => Readiness;
 
 /**
  * Readiness checks by kind. Objects of other kinds are ready as soon as they exist. So is an Ingress, because its controller may never publish an address.
  */
-const judges: Readonly<Record<string, Judge>> = {
-  "apps/v1 Deployment": judgeDeployment,
-  "apps/v1 StatefulSet": judgeStatefulSet,
-  "apps/v1 DaemonSet": judgeDaemonSet,
-  "batch/v1 Job": judgeJob,
-  "v1 Pod": (pod) => judgePod(pod),
-  "v1 Service": judgeService,
+const readinessChecks: Readonly<Record<string, ReadinessCheck>> = {
+  "apps/v1 Deployment": deploymentReadiness,
+  "apps/v1 StatefulSet": statefulSetReadiness,
+  "apps/v1 DaemonSet": daemonSetReadiness,
+  "batch/v1 Job": jobReadiness,
+  "v1 Pod": (pod) => podReadiness(pod),
+  "v1 Service": serviceReadiness,
   "v1 Namespace": ({ status }) => (status?.phase === "Terminating" ? failed("it is being deleted") : READY),
   "v1 PersistentVolumeClaim": ({ status }) =>
     status?.phase === "Bound" ? READY : waiting(`the volume is ${(status?.phase ?? "pending").toLowerCase()}`),
-  "cert-manager.io/v1 Certificate": judgeCertificate,
+  "cert-manager.io/v1 Certificate": certificateReadiness,
 };
 
 /** True if an object of this kind needs time to become ready after it was applied. */
 export function hasReadiness(manifest: Manifest): boolean {
   const isPlainService = manifest.kind === "Service" && (manifest as Observed).spec?.type !== "LoadBalancer";
-  return !isPlainService && `${manifest.apiVersion} ${manifest.kind}` in judges;
+  return !isPlainService && `${manifest.apiVersion} ${manifest.kind}` in readinessChecks;
 }
 
 /** True if Kubernetes deletes the object automatically some time after it has finished. */
@@ -46,13 +46,13 @@ export function isExpiring({ apiVersion, kind, spec }: Manifest): boolean {
 }
 
 /** Checks if an object is ready. `pods`: the pods in its namespace, which explain why a workload isn't ready. */
-export function judgeReadiness(object: Manifest, pods: readonly Manifest[] = []): Readiness {
+export function evaluateReadiness(object: Manifest, pods: readonly Manifest[] = []): Readiness {
   const observed = object as Observed;
-  const judge = judges[`${object.apiVersion} ${object.kind}`];
+  const check = readinessChecks[`${object.apiVersion} ${object.kind}`];
   // A Job that has finished stays finished.
   const isEnding = observed.metadata.deletionTimestamp !== undefined && !isExpiring(object);
   if (isEnding) return waiting("it is being deleted");
-  return judge === undefined ? READY : judge(observed, pods);
+  return check === undefined ? READY : check(observed, pods);
 }
 
 /** True if the Kubernetes controller hasn't processed the latest spec yet, so that the status is outdated. */
@@ -61,7 +61,7 @@ function isUnobserved({ metadata, status }: Observed): boolean {
 }
 
 /** Uses the same criteria as `kubectl rollout status`: all replicas are updated and available, and no old ones are left. */
-function judgeDeployment(deployment: Observed, pods: readonly Observed[]): Readiness {
+function deploymentReadiness(deployment: Observed, pods: readonly Observed[]): Readiness {
   const { spec, status = {} } = deployment;
   if (isUnobserved(deployment)) return waiting("not seen by its controller yet");
   const progressing = conditionOf(deployment, "Progressing");
@@ -77,7 +77,7 @@ function judgeDeployment(deployment: Observed, pods: readonly Observed[]): Readi
   return READY;
 }
 
-function judgeStatefulSet(set: Observed, pods: readonly Observed[]): Readiness {
+function statefulSetReadiness(set: Observed, pods: readonly Observed[]): Readiness {
   const { spec, status = {} } = set;
   if (isUnobserved(set)) return waiting("not seen by its controller yet");
   const wanted = spec?.replicas ?? 1;
@@ -90,7 +90,7 @@ function judgeStatefulSet(set: Observed, pods: readonly Observed[]): Readiness {
   return READY;
 }
 
-function judgeDaemonSet(set: Observed, pods: readonly Observed[]): Readiness {
+function daemonSetReadiness(set: Observed, pods: readonly Observed[]): Readiness {
   const { spec, status = {} } = set;
   if (isUnobserved(set)) return waiting("not seen by its controller yet");
   const { desiredNumberScheduled: wanted = 0, updatedNumberScheduled = 0, numberAvailable = 0 } = status;
@@ -101,25 +101,25 @@ function judgeDaemonSet(set: Observed, pods: readonly Observed[]): Readiness {
   return READY;
 }
 
-function judgeJob(job: Observed, pods: readonly Observed[]): Readiness {
+function jobReadiness(job: Observed, pods: readonly Observed[]): Readiness {
   const broken = conditionOf(job, "Failed");
   if (broken?.status === "True") return failed(broken.message ?? broken.reason ?? "the job failed");
   if (conditionOf(job, "Complete")?.status === "True") return READY;
   return waiting(withPods(`${job.status?.succeeded ?? 0} of ${job.spec?.completions ?? 1} completed`, job, pods));
 }
 
-function judgePod(pod: Observed): Readiness {
+function podReadiness(pod: Observed): Readiness {
   if (pod.status?.phase === "Succeeded" || conditionOf(pod, "Ready")?.status === "True") return READY;
   const reason = describePodProblem(pod) ?? "not ready";
   return pod.status?.phase === "Failed" ? failed(reason) : waiting(reason);
 }
 
-function judgeService({ spec, status }: Observed): Readiness {
+function serviceReadiness({ spec, status }: Observed): Readiness {
   const hasAddress = (status?.loadBalancer?.ingress ?? []).length > 0;
   return spec?.type !== "LoadBalancer" || hasAddress ? READY : waiting("the load balancer has no address yet");
 }
 
-function judgeCertificate(certificate: Observed): Readiness {
+function certificateReadiness(certificate: Observed): Readiness {
   const ready = conditionOf(certificate, "Ready");
   return ready?.status === "True" ? READY : waiting(ready?.message ?? "not issued yet");
 }

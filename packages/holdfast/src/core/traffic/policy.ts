@@ -30,8 +30,8 @@ export function chooseAnswers(
   // Sites without an ingress address can't be part of an answer.
   const reachable = sites.filter((site) => site.addresses.ingress !== undefined).map((site) => site.name);
   const candidates = participants(policy).filter((site) => reachable.includes(site));
-  const thatAre = (verdict: Verdict) => candidates.filter((site) => verdictOn(site) === verdict);
-  const [up, unjudged] = [thatAre("up"), thatAre("unknown")];
+  const withVerdict = (verdict: Verdict) => candidates.filter((site) => verdictOn(site) === verdict);
+  const [up, unjudged] = [withVerdict("up"), withVerdict("unknown")];
   const living = [up.filter(isInSync), unjudged.filter(isInSync), up, unjudged].find((sites) => sites.length > 0);
   if (living) return among(policy, living);
   const fallback = [candidates.filter(isInSync), candidates].find((sites) => sites.length > 0);

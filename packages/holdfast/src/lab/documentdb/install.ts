@@ -30,7 +30,7 @@ export interface Installation {
  */
 export async function installDocumentdb(
   mirror: string | undefined,
-  say: (text: string) => void,
+  logProgress: (text: string) => void,
 ): Promise<Installation> {
   const found = findDocumentdb(process.env);
   if (found !== undefined) return { binaries: found, isNew: false };
@@ -38,8 +38,8 @@ export async function installDocumentdb(
   const staging = `${folder}.${process.pid}`;
   try {
     await mkdir(join(staging, "apt"), { recursive: true });
-    const archives = await download(join(staging, "apt"), mirror, say);
-    say("Unpacking PostgreSQL and its libraries");
+    const archives = await download(join(staging, "apt"), mirror, logProgress);
+    logProgress("Unpacking PostgreSQL and its libraries");
     const root = join(staging, "root");
     await unpack(archives, root);
     await chmod(root, 0o755);
@@ -69,14 +69,18 @@ export async function installDocumentdb(
 }
 
 /** Returns the folder with the packages. */
-async function download(folder: string, wanted: string | undefined, say: (text: string) => void): Promise<string> {
+async function download(
+  folder: string,
+  wanted: string | undefined,
+  logProgress: (text: string) => void,
+): Promise<string> {
   const env = { ...process.env, APT_CONFIG: await aptConfiguration(folder), LC_ALL: "C" };
   const mirror = await findMirror(folder, wanted, env);
   const install = ["install", "--yes", "postgresql-18-documentdb"];
   const { stdout } = await run("apt-get", [...install, "--print-uris"], { env, maxBuffer });
   const sizes = [...stdout.matchAll(/^'.*?' \S+ (\d+) /gm)].map(([, size]) => Number(size));
   const megabytes = Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1e6);
-  say(`Downloading ${sizes.length} packages (${megabytes} MB) from ${mirror}`);
+  logProgress(`Downloading ${sizes.length} packages (${megabytes} MB) from ${mirror}`);
   await run("apt-get", [...install, "--download-only"], { env, maxBuffer });
   return join(folder, "cache/archives");
 }

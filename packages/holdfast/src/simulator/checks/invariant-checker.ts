@@ -63,7 +63,7 @@ export class InvariantChecker implements DatabaseWatcher {
   acknowledged(server: Server, upTo: History, waitedFor: readonly string[]): void {
     this.acknowledgedCount += 1;
     this.outages.acknowledged(this.#options.nowMs());
-    if (this.#options.transcript) this.#noteWhoAcknowledges(server, upTo, waitedFor);
+    if (this.#options.transcript) this.#logAcknowledgingServer(server, upTo, waitedFor);
     const other = this.#writes.divergingFrom(upTo);
     if (other)
       this.fail(
@@ -102,7 +102,7 @@ export class InvariantChecker implements DatabaseWatcher {
   }
 
   /** Checks that old primaries are fenced, and that new ones don't serve too early. Call it regularly. */
-  look(): void {
+  check(): void {
     const nowMs = this.#options.nowMs();
     for (const [name, agent] of this.#options.databases) {
       const { server, writableUntilMs } = agent;
@@ -179,7 +179,7 @@ export class InvariantChecker implements DatabaseWatcher {
     return agent;
   }
 
-  #noteWhoAcknowledges(server: Server, { timeline }: History, waitedFor: readonly string[]): void {
+  #logAcknowledgingServer(server: Server, { timeline }: History, waitedFor: readonly string[]): void {
     const who = `${server.name} on timeline ${timeline.number}, waiting for ${waitedFor.join(" and ") || "no standby"}`;
     if (who === this.#acknowledging) return;
     this.#acknowledging = who;

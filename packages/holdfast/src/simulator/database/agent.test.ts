@@ -48,8 +48,8 @@ const standby = (term: number, host: string): DesiredDatabase => ({
 const fenced = (term: number): DesiredDatabase => ({ role: "fenced", term, standbys: [], syncStandbys: [] });
 
 async function pair(syncStandbys: readonly string[] = ["b"]): Promise<void> {
-  agents.a.desire(primary(1, { syncStandbys }));
-  agents.b.desire(standby(1, "a"));
+  agents.a.setDesired(primary(1, { syncStandbys }));
+  agents.b.setDesired(standby(1, "a"));
   await pass(3000);
 }
 
@@ -88,7 +88,7 @@ it("a commit waits while the link is down, until the link recovers or the standb
   agents.a.server.commit(() => (acknowledged += 1));
   await pass(300);
   expect(acknowledged).toBe(1);
-  agents.a.desire(primary(1, { syncStandbys: [], revision: 2 }));
+  agents.a.setDesired(primary(1, { syncStandbys: [], revision: 2 }));
   await pass(100);
   expect(acknowledged).toBe(2);
 });
@@ -96,7 +96,7 @@ it("a commit waits while the link is down, until the link recovers or the standb
 it("refuses lower terms and revisions, other clocks, expired leases, and a promotion in the same term", async () => {
   await pair();
   const { id, nowMs } = agents.a.state().clock;
-  const refused = (desired: DesiredDatabase, agent = agents.a) => agent.desire(desired) !== undefined;
+  const refused = (desired: DesiredDatabase, agent = agents.a) => agent.setDesired(desired) !== undefined;
   expect(refused(primary(1, { writable: { clock: "another", untilMs: nowMs + 1000 } }))).toBe(true);
   expect(refused(primary(1, { writable: { clock: id, untilMs: nowMs - 1 } }))).toBe(true);
   expect(refused(primary(1, { revision: 5 }))).toBe(false);
@@ -109,7 +109,7 @@ it("refuses lower terms and revisions, other clocks, expired leases, and a promo
 it("fences itself when the lease expires, not earlier", async () => {
   await pair();
   const { id, nowMs } = agents.a.state().clock;
-  agents.a.desire(primary(1, { syncStandbys: ["b"], writable: { clock: id, untilMs: nowMs + 500 } }));
+  agents.a.setDesired(primary(1, { syncStandbys: ["b"], writable: { clock: id, untilMs: nowMs + 500 } }));
   await pass(490);
   expect(agents.a.state().role).toBe("primary");
   await pass(15);
@@ -134,14 +134,14 @@ it("a fenced standby is promoted in a later term, and a server that was ahead is
   await pair([]);
   network.cut("a", "b");
   expect(await commit(agents.a, 4, 100)).toBe(4);
-  agents.b.desire(fenced(2));
+  agents.b.setDesired(fenced(2));
   await pass(500);
-  agents.b.desire(primary(2));
+  agents.b.setDesired(primary(2));
   await pass(500);
   expect(agents.b.state()).toMatchObject({ role: "primary", timeline: 2 });
   const zombie = agents.a.server.history!;
   network.heal("a", "b");
-  agents.a.desire(standby(2, "b"));
+  agents.a.setDesired(standby(2, "b"));
   await pass(100);
   expect(agents.a.server.isWritable).toBe(false);
   await pass(5000);
@@ -152,13 +152,13 @@ it("a fenced standby is promoted in a later term, and a server that was ahead is
 it("a former primary without additional writes follows without a clone", async () => {
   await pair();
   expect(await commit(agents.a, 2, 100)).toBe(2);
-  agents.a.desire(fenced(2));
+  agents.a.setDesired(fenced(2));
   await pass(500);
-  agents.b.desire(fenced(2));
+  agents.b.setDesired(fenced(2));
   await pass(500);
   const before = agents.a.server.history!;
-  agents.b.desire(primary(3));
-  agents.a.desire(standby(3, "b"));
+  agents.b.setDesired(primary(3));
+  agents.a.setDesired(standby(3, "b"));
   const roles = new Set<string>();
   for (let look = 0; look < 40; look++) {
     await pass(25);
@@ -170,10 +170,10 @@ it("a former primary without additional writes follows without a clone", async (
 });
 
 it("an empty folder becomes a new database only if that is allowed", async () => {
-  agents.a.desire(primary(2));
+  agents.a.setDesired(primary(2));
   await pass(2000);
   expect(agents.a.state().role).toBe("stopped");
-  agents.a.desire(primary(2, { revision: 1, initialize: true }));
+  agents.a.setDesired(primary(2, { revision: 1, initialize: true }));
   await pass(2000);
   expect(agents.a.state().role).toBe("primary");
 });
@@ -184,7 +184,7 @@ it("a full disk stops the server, and fencing works but isn't confirmed", async 
   agents.a.crash("no space left on device");
   await pass(1000);
   expect(agents.a.state()).toMatchObject({ role: "stopped", freeBytes: 0 });
-  expect(agents.a.desire(fenced(2))).toContain("no space");
+  expect(agents.a.setDesired(fenced(2))).toContain("no space");
   expect(agents.a.state().term).toBe(1);
   agents.a.server.diskFull = false;
   await pass(3000);

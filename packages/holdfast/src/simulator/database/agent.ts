@@ -121,7 +121,7 @@ export class SimulatedAgent {
   }
 
   /** Accepts a desired state, or returns why it is refused. */
-  desire(desired: DesiredDatabase): string | undefined {
+  setDesired(desired: DesiredDatabase): string | undefined {
     const clock = { id: this.#clockId, nowMs: this.#clock.nowMs };
     const refused = this.#rules.refuse(desired, this.#memory, clock);
     if (refused !== undefined) return refused;
@@ -221,12 +221,12 @@ export class SimulatedAgent {
   #wait(ms: number, act: () => void): void {
     const { gate } = this.server.process;
     let cancelled = false;
-    const happen = (): void => {
+    const callback = (): void => {
       if (cancelled) return;
       this.#step = undefined;
       act();
     };
-    const event = this.server.ports.scheduler.after(ms, () => gate.pass(happen));
+    const event = this.server.ports.scheduler.after(ms, () => gate.pass(callback));
     this.#step = {
       cancel: () => {
         cancelled = true;
@@ -276,7 +276,7 @@ export class SimulatedAgent {
         flushPosition: position,
         replayPosition: position,
         lagBytes: recordsBytes(server.flushed - stream.confirmed),
-        replyTime: String(stream.heardMs),
+        replyTime: String(stream.lastMessageMs),
       };
     });
   }

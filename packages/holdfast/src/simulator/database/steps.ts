@@ -126,8 +126,8 @@ export class Steps {
     const { syncStandbys, streams, flushed, isWritable, isTakenByAll } = this.server;
     if (!isWritable || !isTakenByAll || syncStandbys.length === 0 || this.#newestWrites === syncStandbys) return;
     const confirmed = syncStandbys.map((name) => streams.find(({ standby }) => standby.name === name)?.confirmed ?? 0);
-    const look = { position: BigInt(flushed), onStandby: BigInt(Math.min(...confirmed)) };
-    if (this.#catchUp.look(String(this.#settingsWritten), look)) this.#newestWrites = syncStandbys;
+    const positions = { position: BigInt(flushed), onStandby: BigInt(Math.min(...confirmed)) };
+    if (this.#catchUp.observe(String(this.#settingsWritten), positions)) this.#newestWrites = syncStandbys;
   }
 
   /** Returns the upstream if it is a primary and reachable in both directions. */

@@ -38,7 +38,7 @@ export class Stream {
   #sending = false;
   #answering = false;
   /** When each end last received a message from the other. */
-  #heardMs: number;
+  #lastMessageMs: number;
   #receivedMs: number;
   #isBroken = false;
   #hangs = false;
@@ -47,15 +47,15 @@ export class Stream {
     this.primary = primary;
     this.standby = standby;
     this.#sent = from;
-    this.#heardMs = this.#receivedMs = this.#nowMs;
+    this.#lastMessageMs = this.#receivedMs = this.#nowMs;
     this.#beat();
     this.#answer();
     this.pump();
   }
 
   /** When the primary last received a message from the standby. */
-  get heardMs(): number {
-    return this.#heardMs;
+  get lastMessageMs(): number {
+    return this.#lastMessageMs;
   }
 
   get isBroken(): boolean {
@@ -118,15 +118,15 @@ export class Stream {
     scheduler.after(delayMs ?? TCP_AGAIN_MS, () => {
       this.#answering = false;
       if (delayMs === undefined) this.standby.process.gate.pass(() => this.#answer());
-      else this.primary.process.gate.pass(() => this.#hear(flushed));
+      else this.primary.process.gate.pass(() => this.#onAcknowledged(flushed));
       // The standby flushed more while this message was in transit, so send another.
       if (delayMs !== undefined && this.standby.flushed > flushed) this.#answer();
     });
   }
 
-  #hear(flushed: number): void {
+  #onAcknowledged(flushed: number): void {
     if (this.#isBroken || this.#hangs) return;
-    this.#heardMs = this.#nowMs;
+    this.#lastMessageMs = this.#nowMs;
     if (flushed <= this.confirmed) return;
     this.confirmed = flushed;
     this.primary.release();
@@ -139,7 +139,7 @@ export class Stream {
       const { primary, standby } = this;
       const alive = !this.#hangs && primary.process.gate.isOpen;
       if (alive && primary.ports.network.passes(primary.name, standby.name)) this.#receivedMs = this.#nowMs;
-      if (this.#nowMs - Math.min(this.#heardMs, this.#receivedMs) > SILENCE_MS) {
+      if (this.#nowMs - Math.min(this.#lastMessageMs, this.#receivedMs) > SILENCE_MS) {
         this.break();
         return;
       }

@@ -102,8 +102,8 @@ function begin(world: World, fault: Exclude<Fault, { kind: "voter-restored" }>):
     }
     case "api-server-erring": {
       const server = serverOf(world, fault.voter);
-      server.erring = fault;
-      return () => (server.erring = undefined);
+      server.injectedErrors = fault;
+      return () => (server.injectedErrors = undefined);
     }
     case "replies-lost": {
       const server = serverOf(world, fault.voter);
@@ -124,7 +124,7 @@ function begin(world: World, fault: Exclude<Fault, { kind: "voter-restored" }>):
     case "voter-rebuilt": {
       const server = serverOf(world, fault.voter);
       server.rebuild();
-      server.strangersUntilMs = world.scheduler.nowMs + LOGIN_AGAIN_MS;
+      server.unauthorizedUntilMs = world.scheduler.nowMs + LOGIN_AGAIN_MS;
       return undefined;
     }
     case "calendar-jumps":

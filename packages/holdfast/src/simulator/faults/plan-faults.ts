@@ -43,7 +43,7 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
 };
 
 /** Faults in which a voter loses its state. The protocol tolerates this only for a minority of the voters, so a run has at most one. */
-const FORGETTING: ReadonlySet<FaultKind> = new Set(["register-deleted", "voter-rebuilt", "voter-restored"]);
+const STATE_LOSS_FAULTS: ReadonlySet<FaultKind> = new Set(["register-deleted", "voter-rebuilt", "voter-restored"]);
 
 export function planFaults(plan: FaultPlan, random: SeededRandom): readonly TimedFault[] {
   const { fromMs, untilMs, intensity } = plan;
@@ -60,14 +60,14 @@ export function planFaults(plan: FaultPlan, random: SeededRandom): readonly Time
       : random.between(fromMs, untilMs - 200);
     const kind = pickKind(kinds, mayForget, random);
     if (kind === undefined) continue;
-    if (FORGETTING.has(kind)) mayForget = false;
+    if (STATE_LOSS_FAULTS.has(kind)) mayForget = false;
     faults.push({ atMs, fault: makeFault(kind, plan, atMs, random) });
   }
   return faults.sort((a, b) => a.atMs - b.atMs);
 }
 
 function pickKind(kinds: readonly FaultKind[], mayForget: boolean, random: SeededRandom): FaultKind | undefined {
-  const allowed = mayForget ? kinds : kinds.filter((kind) => !FORGETTING.has(kind));
+  const allowed = mayForget ? kinds : kinds.filter((kind) => !STATE_LOSS_FAULTS.has(kind));
   let rest = random.next() * allowed.reduce((sum, kind) => sum + WEIGHTS[kind], 0);
   for (const kind of allowed) {
     rest -= WEIGHTS[kind];

@@ -2,7 +2,7 @@
 export interface TimedEvent {
   atMs: number;
   order: number;
-  happen: (() => void) | undefined;
+  callback: (() => void) | undefined;
 }
 
 /** A binary heap, sorted by time and then order. Optimized for speed, because the scheduler spends much of its time here. */

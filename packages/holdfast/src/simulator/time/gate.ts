@@ -17,10 +17,10 @@ export class Gate {
     return this.#dead;
   }
 
-  pass(happen: () => void): void {
+  pass(callback: () => void): void {
     if (this.#dead) return;
-    if (this.#shut === 0) happen();
-    else this.#waiting.push(happen);
+    if (this.#shut === 0) callback();
+    else this.#waiting.push(callback);
   }
 
   /** Shuts the gate. A site and a process in it may be frozen at the same time, so each `shut` needs its own `open`. */
@@ -33,7 +33,7 @@ export class Gate {
     this.#shut -= 1;
     if (this.#shut > 0) return;
     this.openedMs = nowMs;
-    for (const happen of this.#waiting.splice(0)) this.pass(happen);
+    for (const callback of this.#waiting.splice(0)) this.pass(callback);
   }
 
   /** Drops all waiting messages and timers. */

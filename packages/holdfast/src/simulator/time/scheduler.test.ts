@@ -14,7 +14,7 @@ it("the heap returns events by time, then by order of creation", () => {
   for (let order = 0; order < 500; order++) {
     const atMs = Math.floor(random.between(0, 50));
     expected.push([atMs, order]);
-    heap.push({ atMs, order, happen: undefined });
+    heap.push({ atMs, order, callback: undefined });
   }
   expected.sort(([a, x], [b, y]) => a - b || x - y);
   const given = Array.from({ length: 500 }, () => heap.pop());

@@ -18,7 +18,7 @@ export class Scheduler {
   readonly #drain: Drain;
   #nowMs = 0;
   #order = 0;
-  #stirred = false;
+  #drainRequested = false;
   #stopped = false;
   /** Number of events, for measurements. */
   events = 0;
@@ -32,15 +32,15 @@ export class Scheduler {
     return this.#nowMs;
   }
 
-  after(ms: number, happen: () => void): Scheduled {
-    const event: TimedEvent = { atMs: this.#nowMs + (ms > 0 ? ms : 0), order: this.#order++, happen };
+  after(ms: number, callback: () => void): Scheduled {
+    const event: TimedEvent = { atMs: this.#nowMs + (ms > 0 ? ms : 0), order: this.#order++, callback };
     this.#heap.push(event);
     return new CancellableEvent(event);
   }
 
   /** Requests a drain. Call it after resolving a promise that a program waits for, or after calling into a simulated program. */
-  stir(): void {
-    this.#stirred = true;
+  requestDrain(): void {
+    this.#drainRequested = true;
   }
 
   /** Ends the run after the current event. */
@@ -50,23 +50,23 @@ export class Scheduler {
 
   async runUntil(endMs: number): Promise<void> {
     const heap = this.#heap;
-    if (this.#stirred) await this.#settle();
+    if (this.#drainRequested) await this.#settle();
     while (!this.#stopped) {
       const event = heap.first;
       if (event === undefined || event.atMs > endMs) break;
       heap.pop();
-      const { happen } = event;
-      if (happen === undefined) continue;
+      const { callback } = event;
+      if (callback === undefined) continue;
       this.#nowMs = event.atMs;
       this.events += 1;
-      happen();
-      if (this.#stirred) await this.#settle();
+      callback();
+      if (this.#drainRequested) await this.#settle();
     }
     if (!this.#stopped) this.#nowMs = endMs;
   }
 
   async #settle(): Promise<void> {
-    this.#stirred = false;
+    this.#drainRequested = false;
     this.drains += 1;
     await this.#drain();
   }
@@ -79,6 +79,6 @@ class CancellableEvent implements Scheduled {
   }
   /** Cancels the event. It stays in the heap without an effect, because removing it would be slower. */
   cancel(): void {
-    this.#event.happen = undefined;
+    this.#event.callback = undefined;
   }
 }

@@ -66,7 +66,7 @@ export class SiteClock implements Clock {
     return new Promise((resolve) => {
       const end = (): void => {
         signal?.removeEventListener("abort", stop);
-        this.#scheduler.stir();
+        this.#scheduler.requestDrain();
         resolve();
       };
       const due = (): void => {

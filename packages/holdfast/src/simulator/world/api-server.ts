@@ -24,11 +24,11 @@ export class ApiServer {
   #maps: ConfigMaps;
   /** True: the machine runs, but the API server refuses connections. */
   isDown = false;
-  erring: { readonly share: number; readonly code: ClusterErrorCode } | undefined;
+  injectedErrors: { readonly share: number; readonly code: ClusterErrorCode } | undefined;
   /** Share of responses that are lost although the request was executed. */
   lostReplies = 0;
   /** Until this time other sites have no credentials, because the cluster was rebuilt. */
-  strangersUntilMs = 0;
+  unauthorizedUntilMs = 0;
 
   constructor(machine: Machine, make: MakeConfigMaps, random: SeededRandom) {
     this.machine = machine;
@@ -145,17 +145,17 @@ export class ClusterAccess implements Cluster {
     const server = this.#server;
     let ended: (error: ClusterError) => void = () => undefined;
     const end = new Promise<ClusterError>((resolve) => (ended = resolve));
-    const hear = (act: () => void): void => {
+    const deliver = (act: () => void): void => {
       this.#process.gate.pass(() => {
         if (signal.aborted) return;
-        this.#ports.scheduler.stir();
+        this.#ports.scheduler.requestDrain();
         act();
       });
     };
     const watch = new Watch(server.machine.name, this.#from, this.#ports, {
       read: () => server.maps.list(query),
-      tell: (objects) => hear(() => onChange(objects)),
-      end: () => hear(() => ended(unreachable(server.machine.name))),
+      notify: (objects) => deliver(() => onChange(objects)),
+      end: () => deliver(() => ended(unreachable(server.machine.name))),
     });
     // Register the watch together with the list, so that no change in between is missed.
     const first = await this.#ask(signal, (maps) => {
@@ -179,7 +179,7 @@ export class ClusterAccess implements Cluster {
     return new Promise((resolve) => {
       const end = (): void => {
         signal.removeEventListener("abort", end);
-        this.#ports.scheduler.stir();
+        this.#ports.scheduler.requestDrain();
         resolve();
       };
       signal.addEventListener("abort", end, { once: true });
@@ -201,22 +201,22 @@ export class ClusterAccess implements Cluster {
     else if (isDown) this.#reply(answer, () => answer.fail(unreachable(machine.name)));
     else {
       if (machine.isFrozen) answer.silence();
-      machine.system.pass(() => this.#carryOut(answer, act));
+      machine.system.pass(() => this.#executeRequest(answer, act));
     }
   }
 
-  #carryOut<T>(answer: Answer<T>, act: (maps: ConfigMaps) => T): void {
-    const { machine, erring, maps, lostReplies, strangersUntilMs } = this.#server;
+  #executeRequest<T>(answer: Answer<T>, act: (maps: ConfigMaps) => T): void {
+    const { machine, injectedErrors, maps, lostReplies, unauthorizedUntilMs } = this.#server;
     const { random, scheduler } = this.#ports;
-    if (this.#from !== machine.name && strangersUntilMs > scheduler.nowMs) {
+    if (this.#from !== machine.name && unauthorizedUntilMs > scheduler.nowMs) {
       this.#reply(answer, () => answer.fail(new ClusterError("refused", `no login for ${machine.name} yet`)));
       return;
     }
-    if (erring && random.chance(erring.share)) {
+    if (injectedErrors && random.chance(injectedErrors.share)) {
       // In half of the errors the request is executed first, because a failing API server may have written already.
       if (random.chance(0.5)) attempt(() => act(maps));
       const message = `the API server of ${machine.name} returned an error`;
-      this.#reply(answer, () => answer.fail(new ClusterError(erring.code, message)));
+      this.#reply(answer, () => answer.fail(new ClusterError(injectedErrors.code, message)));
       return;
     }
     const outcome = attempt(() => act(maps));
@@ -235,7 +235,7 @@ export class ClusterAccess implements Cluster {
 
 interface Follower {
   readonly read: () => readonly Manifest[];
-  readonly tell: (objects: readonly Manifest[]) => void;
+  readonly notify: (objects: readonly Manifest[]) => void;
   readonly end: () => void;
 }
 
@@ -281,7 +281,7 @@ class Watch {
     const objects = this.#to.read();
     this.#ports.scheduler.after(delayMs, () => {
       this.#sending = false;
-      this.#to.tell(objects);
+      this.#to.notify(objects);
       if (this.#changed) this.#send();
     });
   }

@@ -24,20 +24,20 @@ export class Client {
   readonly #place: string;
   readonly #world: ClientWorld;
   readonly #everyMs: number;
-  #favourite: DataSite;
+  #preferredSite: DataSite;
 
   constructor(place: string, everyMs: number, world: ClientWorld) {
     this.#place = place;
     this.#everyMs = everyMs;
     this.#world = world;
-    this.#favourite = world.random.pick(world.sites);
+    this.#preferredSite = world.random.pick(world.sites);
     this.#next();
   }
 
   #next(): void {
     const { scheduler, random, sites } = this.#world;
     scheduler.after(random.between(0.5, 1.5) * this.#everyMs, () => {
-      const site = random.chance(ELSEWHERE) ? random.pick(sites) : this.#favourite;
+      const site = random.chance(ELSEWHERE) ? random.pick(sites) : this.#preferredSite;
       if (random.chance(READS)) this.#read(site);
       else this.#write(site, sites.length);
       this.#next();
@@ -54,7 +54,7 @@ export class Client {
       if (!site.machine.isAlive || !site.agent.isAlive) elsewhere();
       else {
         site.agent.server.process.gate.pass(() => {
-          if (site.agent.server.commit(ignore)) this.#favourite = site;
+          if (site.agent.server.commit(ignore)) this.#preferredSite = site;
           else elsewhere();
         });
       }

@@ -118,7 +118,7 @@ export class PocketConfigMaps implements ConfigMaps {
     this.#environment = environment;
     this.#store = createStore(environment);
     this.#type = this.#configMaps();
-    this.#hear();
+    this.#subscribe();
   }
 
   get(reference: ObjectReference): Manifest | undefined {
@@ -162,10 +162,10 @@ export class PocketConfigMaps implements ConfigMaps {
     const restored = backup as { readonly resourceVersion: number; readonly entries: readonly JournalEntry[] };
     this.#store = createStore(this.#environment, restored);
     this.#type = this.#configMaps();
-    this.#hear();
+    this.#subscribe();
   }
 
-  #hear(): void {
+  #subscribe(): void {
     this.#store.onJournal(({ key }) => {
       if (key.startsWith("/configmaps/")) this.onChange();
     });

@@ -21,7 +21,7 @@ export class Process {
   /** Makes a request to another process. `begin` sends it. If this process is killed, the promise never settles. */
   ask<T>(
     signal: AbortSignal | undefined,
-    patience: { readonly ms: number; readonly error: () => Error },
+    timeout: { readonly ms: number; readonly error: () => Error },
     begin: (answer: Answer<T>) => void,
   ): Promise<T> {
     if (signal?.aborted) return Promise.reject(signal.reason as Error);
@@ -34,7 +34,7 @@ export class Process {
           if (over) return;
           over = true;
           signal?.removeEventListener("abort", onAbort);
-          this.#scheduler.stir();
+          this.#scheduler.requestDrain();
           act();
         });
       };
@@ -48,8 +48,8 @@ export class Process {
         give: (value) => end(() => resolve(value)),
         fail,
         silence: () => {
-          const leftMs = startMs + patience.ms - this.#scheduler.nowMs;
-          this.#scheduler.after(leftMs, () => over || fail(patience.error()));
+          const leftMs = startMs + timeout.ms - this.#scheduler.nowMs;
+          this.#scheduler.after(leftMs, () => over || fail(timeout.error()));
         },
       });
     });

@@ -91,7 +91,7 @@ export class DataSite {
 
   operate(request: OperatorRequest): void {
     this.#controller?.gate.pass(() => {
-      this.#world.scheduler.stir();
+      this.#world.scheduler.requestDrain();
       this.#program?.operate?.(request);
     });
   }
@@ -115,7 +115,7 @@ export class DataSite {
       database: this.#databaseFor(process),
       log: this.#log(),
     };
-    scheduler.stir();
+    scheduler.requestDrain();
     // Never abort the signal: a killed pod gets no graceful shutdown, which is the harder case.
     const failed = (error: unknown): void => {
       if (!process.gate.isDead) programFailed(name, error);
@@ -167,7 +167,7 @@ export class DataSite {
       });
     return {
       state: (signal) => ask(signal, () => agent.state()),
-      desire: (desired: DesiredDatabase, signal) => ask(signal, () => agent.desire(desired) ?? agent.state()),
+      setDesired: (desired: DesiredDatabase, signal) => ask(signal, () => agent.setDesired(desired) ?? agent.state()),
     };
   }
 

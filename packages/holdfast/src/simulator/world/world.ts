@@ -33,7 +33,7 @@ export interface WorldOptions {
 const OUTSIDE = "outside";
 const OUTSIDE_MS = 8;
 const CLIENT_EVERY_MS = 100;
-const LOOK_EVERY_MS = 100;
+const CHECK_EVERY_MS = 100;
 /** Maximum clock drift. Real clocks have at most 100 ppm; this is a hundred times as much. */
 const DRIFT = 0.01;
 
@@ -95,7 +95,7 @@ export class World {
     const random = root.split("clients");
     const world = { scheduler, network: this.network, random, sites: [...this.sites.values()], checker: this.checker };
     for (const place of [...setup.sites, OUTSIDE]) new Client(place, CLIENT_EVERY_MS, world);
-    this.#look();
+    this.#check();
   }
 
   #machine(name: string): Machine {
@@ -104,10 +104,10 @@ export class World {
     return machine;
   }
 
-  #look(): void {
-    this.scheduler.after(LOOK_EVERY_MS, () => {
-      this.checker.look();
-      this.#look();
+  #check(): void {
+    this.scheduler.after(CHECK_EVERY_MS, () => {
+      this.checker.check();
+      this.#check();
     });
   }
 }

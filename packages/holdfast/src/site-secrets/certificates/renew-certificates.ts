@@ -4,7 +4,7 @@ import { HoldfastError } from "../../base/index.ts";
 import type { Clock } from "../../base/index.ts";
 import { backupsAt } from "../../core/render/kubernetes/index.ts";
 import { describeCertificate } from "../../../../postgres-agent/src/tls.ts";
-import { dataOf, decode, isMadeHere } from "../held-secret.ts";
+import { dataOf, decode, isManagedSecret } from "../held-secret.ts";
 import type { SiteSession } from "../site-session.ts";
 import { issueCertificates, joinAuthorities } from "./issue-certificates.ts";
 import { AUTHORITIES, authoritiesOf, readCertificates, trust } from "./store-certificates.ts";
@@ -15,9 +15,9 @@ export interface RenewalOptions {
   readonly signal: AbortSignal;
   /** Time allowed for a server to load a changed Secret. */
   readonly stepTimeoutMs: number;
-  readonly tell: (text: string) => void;
+  readonly logProgress: (text: string) => void;
   /** Triggers an immediate refresh of the Secrets in a store's pods. */
-  readonly hurry: (session: SiteSession, store: string, reason: string) => Promise<void>;
+  readonly triggerSecretRefresh: (session: SiteSession, store: string, reason: string) => Promise<void>;
 }
 
 const LOOK_AGAIN_MS = 500;
@@ -40,7 +40,7 @@ export async function renewCertificates(
 ): Promise<void> {
   const now = options.clock.wallTime();
   const isRenewed = ({ held, store }: StoreCertificates) =>
-    held !== undefined && isMadeHere(held) && stores.includes(store);
+    held !== undefined && isManagedSecret(held) && stores.includes(store);
   const renewed = (await readCertificates(sessions)).filter(isRenewed);
   const made = issueCertificates(
     sessions[0]?.site.fleet.name ?? "",
@@ -107,10 +107,10 @@ async function replaceCertificate(
 async function untilUsed(
   sessions: readonly SiteSession[],
   stores: readonly string[],
-  { clock, signal, stepTimeoutMs, tell, hurry }: RenewalOptions,
+  { clock, signal, stepTimeoutMs, logProgress, triggerSecretRefresh }: RenewalOptions,
 ): Promise<void> {
   const began = clock.now();
-  const told = new Set<string>();
+  const logged = new Set<string>();
   for (;;) {
     signal.throwIfAborted();
     const all = (await readCertificates(sessions)).filter(
@@ -122,11 +122,13 @@ async function untilUsed(
     if (first === undefined) return;
     const sites = slow.map(({ server }) => server.site).join(", ");
     const reason = `${first.store}: the database at ${sites} is loading the new certificates`;
-    if (!told.has(reason)) {
-      tell(reason);
-      await Promise.all(slow.map(({ session, store }) => hurry(session, store, clock.wallTime().toISOString())));
+    if (!logged.has(reason)) {
+      logProgress(reason);
+      await Promise.all(
+        slow.map(({ session, store }) => triggerSecretRefresh(session, store, clock.wallTime().toISOString())),
+      );
     }
-    told.add(reason);
+    logged.add(reason);
     if (clock.now() - began > stepTimeoutMs)
       throw new HoldfastError([
         {

@@ -2,7 +2,7 @@ import { secretNames } from "../../core/cluster-objects/index.ts";
 import { requiredSecrets } from "../../core/render/kubernetes/index.ts";
 import type { RequiredSecret } from "../../core/render/kubernetes/index.ts";
 import type { KubernetesObject } from "../../ports/index.ts";
-import { dataOf, decode, encode, isMadeHere, isOwnedByOperator } from "../held-secret.ts";
+import { dataOf, decode, encode, isManagedSecret, isOwnedByOperator } from "../held-secret.ts";
 import type { SiteSession } from "../site-session.ts";
 import type { ServerIdentity } from "./issue-certificates.ts";
 
@@ -69,7 +69,7 @@ export async function trust(
   const writes = certificates.flatMap(({ session, trusting }) =>
     trusting.flatMap((object) => {
       const present = dataOf(object)[AUTHORITIES];
-      const isOurs = isMadeHere(object) || present === undefined;
+      const isOurs = isManagedSecret(object) || present === undefined;
       return present === value || !isOurs || isOwnedByOperator(object) ? [] : [{ session, object }];
     }),
   );

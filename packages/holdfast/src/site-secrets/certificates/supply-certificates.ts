@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import type { Clock } from "../../base/index.ts";
 import type { KubernetesObject } from "../../ports/index.ts";
-import { dataOf, decode, isMadeHere, newSecret } from "../held-secret.ts";
+import { dataOf, decode, isManagedSecret, newSecret } from "../held-secret.ts";
 import type { SiteSession } from "../site-session.ts";
 import { issueCertificates, joinAuthorities } from "./issue-certificates.ts";
 import { authoritiesOf, readCertificates, trust } from "./store-certificates.ts";
@@ -27,7 +27,7 @@ export async function replaceExpiredCertificates(sessions: readonly SiteSession[
 
 function isExpired(held: KubernetesObject | undefined, now: Date): boolean {
   const certificate = dataOf(held)["tls.crt"];
-  if (held === undefined || certificate === undefined || !isMadeHere(held)) return false;
+  if (held === undefined || certificate === undefined || !isManagedSecret(held)) return false;
   return Date.parse(new X509Certificate(decode(certificate)).validTo) <= now.getTime();
 }
 

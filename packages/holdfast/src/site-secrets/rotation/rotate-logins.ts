@@ -3,7 +3,7 @@ import { SYSTEM_NAMESPACE, VOTER_NAME, VOTER_TOKEN } from "../../core/cluster-ob
 import type { KubernetesObject, Manifest, ObjectReference } from "../../ports/index.ts";
 import { putLogins, suppliedLogins } from "../exchange-logins.ts";
 import type { LoginExchange } from "../exchange-logins.ts";
-import { MADE_LABEL } from "../held-secret.ts";
+import { MANAGED_SECRET_LABEL } from "../held-secret.ts";
 import { isConflict } from "../site-session.ts";
 import type { SiteSession } from "../site-session.ts";
 import { loginAt, openSite } from "../voter-login.ts";
@@ -103,7 +103,7 @@ function bridgePart(
   kind: string,
   annotations: Readonly<Record<string, string>> = {},
 ): Manifest {
-  const labels = { [MADE_LABEL]: session.site.fleet.name };
+  const labels = { [MANAGED_SECRET_LABEL]: session.site.fleet.name };
   return { apiVersion, kind, metadata: { name: BRIDGE, namespace: SYSTEM_NAMESPACE, labels, annotations } };
 }
 

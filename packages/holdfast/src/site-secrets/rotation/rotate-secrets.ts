@@ -6,7 +6,7 @@ import { replaceExpiredCertificates } from "../certificates/supply-certificates.
 import { SiteSession } from "../site-session.ts";
 import type { SecretsSite } from "../site-session.ts";
 import { refuseSuppliedLogins, refuseUnreachable, rotateLogin } from "./rotate-logins.ts";
-import { hurry, isInterrupted, rotateStore } from "./rotate-store.ts";
+import { triggerSecretRefresh, isInterrupted, rotateStore } from "./rotate-store.ts";
 import type { Scope } from "./rotation-state.ts";
 
 export interface RotateSecretsOptions {
@@ -22,7 +22,7 @@ export interface RotateSecretsOptions {
   readonly logins: boolean;
   readonly stepTimeoutMs: number;
   /** Called for each step that takes a while. */
-  readonly tell: (text: string) => void;
+  readonly logProgress: (text: string) => void;
 }
 
 /**
@@ -30,12 +30,12 @@ export interface RotateSecretsOptions {
  * proceed. The next call resumes an interrupted rotation.
  */
 export async function rotateSecrets(sites: readonly SecretsSite[], options: RotateSecretsOptions): Promise<void> {
-  const { stores, scope, logins, tell, clock, signal, chooseServerName } = options;
+  const { stores, scope, logins, logProgress, clock, signal, chooseServerName } = options;
   const sessions = sites.map((site) => new SiteSession(site, signal));
   const renewStores = async (): Promise<void> => {
     for (const store of stores) {
       await rotateStore(sessions, store, options);
-      tell(`${store.name}: ${scope === "all" ? "passwords and tokens" : scope} renewed`);
+      logProgress(`${store.name}: ${scope === "all" ? "passwords and tokens" : scope} renewed`);
     }
   };
   if (scope === "tokens" || stores.length === 0) await renewStores();
@@ -47,14 +47,14 @@ export async function rotateSecrets(sites: readonly SecretsSite[], options: Rota
     for (const store of interrupted) await rotateStore(sessions, store, options);
     const names = stores.map(({ name }) => name);
     // The password rotation restarts the application, which also makes it load the new CA.
-    await renewCertificates(sessions, names, { ...options, hurry }, renewStores);
-    tell(`${names.join(", ")}: certificates renewed`);
+    await renewCertificates(sessions, names, { ...options, triggerSecretRefresh }, renewStores);
+    logProgress(`${names.join(", ")}: certificates renewed`);
   }
   if (!logins) return;
   sessions.forEach(refuseUnreachable);
   for (const session of sessions) await refuseSuppliedLogins(session);
   for (const voter of sessions) {
     await rotateLogin(voter, sessions, { clock, signal, chooseServerName });
-    tell(`${voter.site.name}: the other sites' login renewed`);
+    logProgress(`${voter.site.name}: the other sites' login renewed`);
   }
 }

@@ -3,10 +3,10 @@ import { HoldfastError } from "../../base/index.ts";
 import type { Clock, Problem } from "../../base/index.ts";
 import { secretNames } from "../../core/cluster-objects/index.ts";
 import { requiredSecrets } from "../../core/render/kubernetes/index.ts";
-import { judgeReadiness } from "../../core/rollout/index.ts";
+import { evaluateReadiness } from "../../core/rollout/index.ts";
 import type { PostgresqlStore } from "../../core/spec/index.ts";
 import type { KubernetesObject } from "../../ports/index.ts";
-import { dataOf, isMadeHere } from "../held-secret.ts";
+import { dataOf, isManagedSecret } from "../held-secret.ts";
 import { isConflict } from "../site-session.ts";
 import type { SiteSession } from "../site-session.ts";
 import { planRotation } from "./plan-rotation.ts";
@@ -22,7 +22,7 @@ export interface RotateOptions {
   readonly scope: Scope;
   /** Timeout for each step. A changed Secret may take two minutes to reach its pods. */
   readonly stepTimeoutMs: number;
-  readonly tell: (text: string) => void;
+  readonly logProgress: (text: string) => void;
 }
 
 const LOOK_AGAIN_MS = 500;
@@ -33,11 +33,11 @@ export async function rotateStore(
   store: PostgresqlStore,
   options: RotateOptions,
 ): Promise<void> {
-  const { clock, signal, tell, scope, random, stepTimeoutMs } = options;
+  const { clock, signal, logProgress, scope, random, stepTimeoutMs } = options;
   const here = sessions.filter(({ site }) => store.sites.includes(site.name));
   const begin = { startedAt: clock.wallTime(), scope, random };
   let mayBegin: boolean | undefined;
-  const told = new Set<string>();
+  const logged = new Set<string>();
   let waiting = { reason: "", since: clock.now() };
   for (;;) {
     signal.throwIfAborted();
@@ -48,8 +48,8 @@ export async function rotateStore(
     if (step.kind === "done") return;
     if (step.kind === "wait") {
       if (step.reason !== waiting.reason) waiting = { reason: step.reason, since: clock.now() };
-      if (!told.has(step.reason)) tell(`${store.name}: ${step.reason}`);
-      told.add(step.reason);
+      if (!logged.has(step.reason)) logProgress(`${store.name}: ${step.reason}`);
+      logged.add(step.reason);
       if (clock.now() - waiting.since > stepTimeoutMs) throw tooSlow(store, step.reason);
       await clock.sleep(LOOK_AGAIN_MS, signal);
       continue;
@@ -59,7 +59,8 @@ export async function rotateStore(
     if (session !== undefined && (await put(session, step.manifest))) {
       if (step.kind === "write") mayBegin = false;
       // Each phase writes two Secrets, and the kubelet reacts only if the annotation changes.
-      if (step.kind === "write") await hurry(session, store.name, `${step.state} ${step.manifest.metadata.name}`);
+      if (step.kind === "write")
+        await triggerSecretRefresh(session, store.name, `${step.state} ${step.manifest.metadata.name}`);
     }
   }
 }
@@ -100,7 +101,7 @@ async function observe(session: SiteSession, store: PostgresqlStore): Promise<Si
           message: `${site}: there is no Secret ${namespace}/${name}`,
           hint: "Run `holdfast apply` first: it creates missing Secrets.",
         });
-      if (!isMadeHere(held))
+      if (!isManagedSecret(held))
         throw problem({
           code: "rotation-blocked",
           message: `${site}: the Secret ${namespace}/${name} wasn't created by holdfast, so its passwords can't be renewed`,
@@ -123,7 +124,7 @@ async function observe(session: SiteSession, store: PostgresqlStore): Promise<Si
     site,
     secrets,
     accepted: statusIn(status)?.stores.find(({ name }) => name === store.name)?.rotation,
-    workloads: users.map((object) => ({ object, isReady: judgeReadiness(object).kind === "ready" })),
+    workloads: users.map((object) => ({ object, isReady: evaluateReadiness(object).kind === "ready" })),
   };
 }
 
@@ -140,7 +141,7 @@ async function put(session: SiteSession, manifest: KubernetesObject): Promise<bo
  * Annotates the store's server, backup and gateway pods, so that the kubelet refreshes their Secrets now instead of within a minute. A failure only
  * causes a delay.
  */
-export async function hurry(session: SiteSession, store: string, state: string): Promise<void> {
+export async function triggerSecretRefresh(session: SiteSession, store: string, state: string): Promise<void> {
   const { namespace } = session.site.fleet.application;
   const pods = await session.ask((cluster, signal) =>
     cluster.list({ apiVersion: "v1", kind: "Pod", namespace }, signal),

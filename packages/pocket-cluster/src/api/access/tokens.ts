@@ -80,25 +80,25 @@ export function serviceAccountTokens(key: KeyObject, store: ObjectStore, now: ()
     if (type === undefined) throw new Error(`the store doesn't serve ${resource}`);
     return store.get({ type, namespace, name });
   };
-  const findIfThere = (resource: string, namespace: string, name: string): KubeObject | undefined => {
+  const findIfExists = (resource: string, namespace: string, name: string): KubeObject | undefined => {
     try {
       return find(resource, namespace, name);
     } catch {
       return undefined;
     }
   };
-  const lives = (
+  const exists = (
     resource: string,
     namespace: string,
     reference: { readonly name: string; readonly uid: string },
-  ): boolean => findIfThere(resource, namespace, reference.name)?.metadata.uid === reference.uid;
+  ): boolean => findIfExists(resource, namespace, reference.name)?.metadata.uid === reference.uid;
 
   const boundUser = (claims: BoundClaims): User | undefined => {
     const seconds = now() / 1000;
     const { namespace, serviceaccount, pod } = claims["kubernetes.io"];
     if (seconds < claims.nbf || seconds >= claims.exp) return undefined;
-    if (!lives("serviceaccounts", namespace, serviceaccount)) return undefined;
-    if (pod !== undefined && !lives("pods", namespace, pod)) return undefined;
+    if (!exists("serviceaccounts", namespace, serviceaccount)) return undefined;
+    if (pod !== undefined && !exists("pods", namespace, pod)) return undefined;
     return {
       ...userOf(claims.sub, namespace, serviceaccount.uid),
       extra: {
@@ -116,11 +116,11 @@ export function serviceAccountTokens(key: KeyObject, store: ObjectStore, now: ()
     const namespace = claims["kubernetes.io/serviceaccount/namespace"];
     const uid = claims["kubernetes.io/serviceaccount/service-account.uid"];
     const account = { name: claims["kubernetes.io/serviceaccount/service-account.name"], uid };
-    const secret = findIfThere("secrets", namespace, claims["kubernetes.io/serviceaccount/secret.name"]);
+    const secret = findIfExists("secrets", namespace, claims["kubernetes.io/serviceaccount/secret.name"]);
     // The token was replaced or revoked.
     const held = (secret?.["data"] as { readonly token?: string } | undefined)?.token ?? "";
     if (Buffer.from(held, "base64").toString() !== token) return undefined;
-    return lives("serviceaccounts", namespace, account) ? userOf(claims.sub, namespace, uid) : undefined;
+    return exists("serviceaccounts", namespace, account) ? userOf(claims.sub, namespace, uid) : undefined;
   };
 
   return {
@@ -160,10 +160,10 @@ export function serviceAccountTokens(key: KeyObject, store: ObjectStore, now: ()
       if (claims === undefined) return undefined;
       const isBound = claims.iss === ISSUER;
       // A token from a Secret has no audience, and is valid for the API server.
-      const meant = (isBound ? claims.aud : [ISSUER]).filter((audience) => audiences.includes(audience));
-      if (meant.length === 0) return undefined;
+      const matchingAudiences = (isBound ? claims.aud : [ISSUER]).filter((audience) => audiences.includes(audience));
+      if (matchingAudiences.length === 0) return undefined;
       const user = isBound ? boundUser(claims) : secretUser(claims, token);
-      return user === undefined ? undefined : { user, audiences: meant };
+      return user === undefined ? undefined : { user, audiences: matchingAudiences };
     },
   };
 }

@@ -5,7 +5,7 @@ import type { Controller, ControllerContext } from "../controller.ts";
 import { templateHash } from "../hash.ts";
 import { claim } from "../ownership.ts";
 import { DESIRED, HASH_LABEL, MAX, REVISION, annotationsFor, byAge, findNew, revisionOf } from "./revisions.ts";
-import { availableOf, newReplicas, replicasOf, scaleInProportion, shrinkOld, slackOf } from "./scale.ts";
+import { availableOf, newReplicas, replicasOf, scaleInProportion, scaleDownOld, rolloutLimitsOf } from "./scale.ts";
 import { countedStatus, isComplete, msUntilDeadline, withCondition, withProgress } from "./status.ts";
 
 /** Rolls out Deployments through ReplicaSets, as kube-controller-manager does. Each reconciliation takes at most one step. */
@@ -119,7 +119,7 @@ class Rollout {
     }
     const current = this.#resize(deployment, found, size);
     const old = all.filter((set) => set !== found && replicasOf(set) > 0);
-    for (const [set, next] of shrinkOld(deployment, old, current)) this.#resize(deployment, set, next);
+    for (const [set, next] of scaleDownOld(deployment, old, current)) this.#resize(deployment, set, next);
   }
 
   #recreate(deployment: Deployment, all: readonly ReplicaSet[]): void {
@@ -207,7 +207,7 @@ class Rollout {
 
   #sizeAnnotations(deployment: Deployment): Readonly<Record<string, string>> {
     const wanted = deployment.spec.replicas ?? 1;
-    return { [DESIRED]: String(wanted), [MAX]: String(wanted + slackOf(deployment).surge) };
+    return { [DESIRED]: String(wanted), [MAX]: String(wanted + rolloutLimitsOf(deployment).surge) };
   }
 
   /** Gives the current ReplicaSet the highest revision number, even if a rollback reused an old one. */

@@ -3,12 +3,12 @@ import type { Deployment, ReplicaSet } from "../../objects/index.ts";
 import { MAX, byAge } from "./revisions.ts";
 
 /** Maximum surge and unavailability of a rolling update. */
-export interface Slack {
+export interface RolloutLimits {
   readonly surge: number;
   readonly unavailable: number;
 }
 
-export function slackOf({ spec }: Deployment): Slack {
+export function rolloutLimitsOf({ spec }: Deployment): RolloutLimits {
   const wanted = spec.replicas ?? 1;
   if (spec.strategy?.type === "Recreate" || wanted === 0) return { surge: 0, unavailable: 0 };
   const rolling = spec.strategy?.rollingUpdate;
@@ -27,7 +27,7 @@ export function newReplicas(
   const wanted = deployment.spec.replicas ?? 1;
   const own = replicasOf(current);
   if (deployment.spec.strategy?.type === "Recreate") return wanted;
-  const limit = wanted + slackOf(deployment).surge;
+  const limit = wanted + rolloutLimitsOf(deployment).surge;
   const total = sum(all.map(replicasOf));
   if (total >= limit) return own;
   return own + Math.min(limit - total, wanted - own);
@@ -40,9 +40,9 @@ export type Sizes = ReadonlyMap<ReplicaSet, number>;
  * Returns the next sizes of the old ReplicaSets in a rolling update. Removes unavailable pods first, because they serve
  * no requests. Then removes available pods, down to the minimum availability.
  */
-export function shrinkOld(deployment: Deployment, old: readonly ReplicaSet[], current: ReplicaSet): Sizes {
+export function scaleDownOld(deployment: Deployment, old: readonly ReplicaSet[], current: ReplicaSet): Sizes {
   const all = [...old, current];
-  const minAvailable = (deployment.spec.replicas ?? 1) - slackOf(deployment).unavailable;
+  const minAvailable = (deployment.spec.replicas ?? 1) - rolloutLimitsOf(deployment).unavailable;
   const newUnavailable = replicasOf(current) - availableOf(current);
   let spare = sum(all.map(replicasOf)) - minAvailable - newUnavailable;
   const sizes = new Map(old.map((set) => [set, replicasOf(set)]));
@@ -68,7 +68,7 @@ export function shrinkOld(deployment: Deployment, old: readonly ReplicaSet[], cu
 /** Scales the ReplicaSets proportionally if a Deployment is scaled during a rollout. */
 export function scaleInProportion(deployment: Deployment, active: readonly ReplicaSet[]): Sizes {
   const wanted = deployment.spec.replicas ?? 1;
-  const allowed = wanted > 0 ? wanted + slackOf(deployment).surge : 0;
+  const allowed = wanted > 0 ? wanted + rolloutLimitsOf(deployment).surge : 0;
   const total = sum(active.map(replicasOf));
   const toAdd = allowed - total;
   // Sort by size, largest first. On a tie, prefer the newest when scaling up and the oldest when scaling down.

@@ -1,7 +1,7 @@
 import { timestamp } from "../../objects/index.ts";
 import type { Condition, Deployment, ReplicaSet } from "../../objects/index.ts";
 import { nonZero } from "../replica-set.ts";
-import { availableOf, replicasOf, slackOf, sum } from "./scale.ts";
+import { availableOf, replicasOf, rolloutLimitsOf, sum } from "./scale.ts";
 
 export type DeploymentStatus = NonNullable<Deployment["status"]>;
 
@@ -14,7 +14,7 @@ export function countedStatus(
 ): DeploymentStatus {
   const replicas = sum(all.map(({ status }) => status?.replicas ?? 0));
   const available = sum(all.map(availableOf));
-  const enough = available >= (deployment.spec.replicas ?? 1) - slackOf(deployment).unavailable;
+  const enough = available >= (deployment.spec.replicas ?? 1) - rolloutLimitsOf(deployment).unavailable;
   return {
     ...(deployment.metadata.generation !== undefined && { observedGeneration: deployment.metadata.generation }),
     ...nonZero({

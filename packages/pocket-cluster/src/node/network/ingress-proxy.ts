@@ -186,10 +186,10 @@ function whenConnected(upstream: ClientRequest, action: () => void): void {
       action();
       return;
     }
-    const patience = setTimeout(() => socket.destroy(new Error("connection timed out")), CONNECT_TIMEOUT_MS);
-    socket.once("close", () => clearTimeout(patience));
+    const timer = setTimeout(() => socket.destroy(new Error("connection timed out")), CONNECT_TIMEOUT_MS);
+    socket.once("close", () => clearTimeout(timer));
     socket.once("connect", () => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       action();
     });
   });

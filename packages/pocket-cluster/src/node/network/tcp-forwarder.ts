@@ -89,14 +89,14 @@ async function connected(target: Target): Promise<Socket | undefined> {
   return new Promise((resolve) => {
     const socket = connect({ host: target.address, port: target.port, allowHalfOpen: true, noDelay: true });
     const fail = (): void => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       socket.destroy();
       resolve(undefined);
     };
-    const patience = setTimeout(fail, CONNECT_TIMEOUT_MS);
+    const timer = setTimeout(fail, CONNECT_TIMEOUT_MS);
     socket.once("error", fail);
     socket.once("connect", () => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       socket.off("error", fail);
       socket.on("error", () => undefined);
       resolve(socket);

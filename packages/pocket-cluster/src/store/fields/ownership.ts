@@ -58,7 +58,7 @@ function ownable(object: JsonObject): JsonObject {
 }
 
 /** Returns the fields that an apply owns, without the metadata that identifies the object. */
-function spokenOf(config: JsonObject): JsonObject {
+function appliedFields(config: JsonObject): JsonObject {
   const object = ownable(config);
   return Object.keys(object["metadata"] as JsonObject).length === 0 ? without(object, "metadata") : object;
 }
@@ -136,11 +136,11 @@ export function afterUpdate(
     else if (!isEmpty(fields)) result.push({ ...owner, fields });
   }
   if (!isEmpty(mine)) result.push({ ...actor, operation: "Update", fields: mine });
-  return withFewUpdaters(result);
+  return capUpdaters(result);
 }
 
 /** Merges the oldest updaters above the limit into one entry, as Kubernetes does. */
-function withFewUpdaters(owners: readonly Ownership[]): readonly Ownership[] {
+function capUpdaters(owners: readonly Ownership[]): readonly Ownership[] {
   const updaters = owners.filter((owner) => owner.operation === "Update").sort(byOrder);
   const excess = updaters.slice(0, Math.max(0, updaters.length - UPDATE_MANAGERS_MAX));
   if (excess.length === 0) return owners;
@@ -168,7 +168,7 @@ export function apply(
   actor: Actor,
   force: boolean,
 ): Applied {
-  const mine = fieldsSet(shape, spokenOf(config));
+  const mine = fieldsSet(shape, appliedFields(config));
   const last = owners.find((owner) => isSame(owner, actor, "Apply"));
   const others = owners.filter((owner) => owner !== last);
   const merged = merge(shape, live, config) as JsonObject;

@@ -12,7 +12,7 @@ import { dnsLabelProblem, pathSegmentProblem } from "./names.ts";
 import type { KindRules } from "./rules.ts";
 
 const RBAC = "rbac.authorization.k8s.io";
-const IMMORTAL = new Set(["default", "kube-public", "kube-system"]);
+const UNDELETABLE = new Set(["default", "kube-public", "kube-system"]);
 const DATA_KEY = /^[-._a-zA-Z0-9]+$/;
 const DATA_BYTES_MAX = 1024 * 1024;
 
@@ -40,7 +40,7 @@ export const namespaceRules: KindRules = {
   nameProblem: dnsLabelProblem,
   planDeletion(live, now) {
     const { name } = live.metadata;
-    if (IMMORTAL.has(name)) {
+    if (UNDELETABLE.has(name)) {
       const why = `namespaces ${JSON.stringify(name)} is forbidden: this namespace may not be deleted`;
       throw new ApiError(403, "Forbidden", why, { name, kind: "namespaces" });
     }
@@ -51,7 +51,7 @@ export const namespaceRules: KindRules = {
     const status = { ...(live["status"] as Draft | undefined), phase: "Terminating" };
     return { kind: "held", draft: { ...live, metadata, status } as unknown as Draft };
   },
-  letGo: isFinal,
+  canRemove: isFinal,
 };
 
 function isFinal(namespace: KubeObject): boolean {

@@ -48,7 +48,7 @@ export interface KindRules {
   /** Overrides the default deletion. */
   readonly planDeletion?: (live: KubeObject, now: number) => Deletion | undefined;
   /** True if an object without metadata finalizers can be removed. Some kinds have finalizers in other fields. */
-  readonly letGo?: (object: KubeObject) => boolean;
+  readonly canRemove?: (object: KubeObject) => boolean;
   /** Returns the grace period. `asked` is the value from the request. */
   readonly graceSeconds?: (live: KubeObject, asked: number | undefined) => number;
   /** Whether deletion orphans the dependents if no propagation policy is given. */

@@ -6,7 +6,7 @@ import type { Markup } from "./markup.ts";
 const CONTEXT = 1;
 const WIDEST_LINE = 180;
 /** Enough characters to recognise a secret that begins in the visible part. */
-const LONGEST_LOOKED_AT = 4_000;
+const SCAN_LENGTH_MAX = 4_000;
 
 /** Shows the marked line with its surroundings, without secrets, and with long lines shortened. */
 export function excerpt(lines: readonly string[], at: SourcePosition, context = CONTEXT): Markup | undefined {
@@ -17,7 +17,7 @@ export function excerpt(lines: readonly string[], at: SourcePosition, context = 
 }
 
 function sourceLine(line: string, number: number, at: SourcePosition): Markup {
-  const masked = maskSecrets(line.slice(0, LONGEST_LOOKED_AT));
+  const masked = maskSecrets(line.slice(0, SCAN_LENGTH_MAX));
   const text = masked.slice(0, WIDEST_LINE);
   const more = masked.length > WIDEST_LINE ? "…" : "";
   if (number !== at.line) return markup`<span class="line"><i>${number}</i>${text}${more}\n</span>`;

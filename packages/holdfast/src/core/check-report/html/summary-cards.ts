@@ -75,13 +75,13 @@ function recoveryCard(
       promised,
       markup`<br>`,
       worst[key].totalMs === 0 ? "for any single failure" : `if ${worst.lost} fails`,
-      whoEndsIt(key, worst),
+      recoveryNote(key, worst),
     ],
     met === undefined ? "plain" : met ? "good" : "bad",
   );
 }
 
-function whoEndsIt(key: "rto" | "rpo", { needs }: RecoveryEstimate): Content {
+function recoveryNote(key: "rto" | "rpo", { needs }: RecoveryEstimate): Content {
   if (key === "rpo" || needs === undefined) return undefined;
   return [markup`<br>`, needs === "operator" ? "needs manual action" : "until it is repaired"];
 }

@@ -1,6 +1,6 @@
 import { unwrap } from "../../../base/index.ts";
 import { checkChange, compareDesigns } from "../../change-check/index.ts";
-import { analyzeDesign, gravestFirst } from "../../design-rules/index.ts";
+import { analyzeDesign, sortBySeverity } from "../../design-rules/index.ts";
 import { analyzeFaults } from "../../fault-analysis/index.ts";
 import { parseFleetDocument } from "../../spec/index.ts";
 import { exampleText } from "../../spec/testing/examples.ts";
@@ -34,7 +34,7 @@ export function reportOf(
   const before = checkText(against, "old.yaml", today);
   return {
     ...after,
-    findings: gravestFirst([...after.findings, ...checkChange(before.parsed, after.parsed)]),
+    findings: sortBySeverity([...after.findings, ...checkChange(before.parsed, after.parsed)]),
     change: compareDesigns(before, after),
   };
 }

@@ -5,7 +5,7 @@ export const apiServerReady: ClusterCheck = {
   severity: "error",
   asks: "The API server's own readiness checks pass.",
   why: "The API server stores this site's vote for the primary. If it isn't ready, requests fail and the fleet loses a vote.",
-  *judge({ failing, kubectl }) {
+  *evaluate({ failing, kubectl }) {
     if (failing.length === 0) return;
     yield {
       message: `the Kubernetes API server isn't healthy (${failing.join(", ")})`,

@@ -7,7 +7,7 @@ export const applyPermission: ClusterCheck = {
   severity: "error",
   asks: "Your login has all permissions that a deployment needs.",
   why: "If a deployment is refused half-way, a site runs a mix of two versions.",
-  *judge({ denied, kubectl }) {
+  *evaluate({ denied, kubectl }) {
     if (denied.length === 0) return;
     const more = denied.length > SHOWN ? ` and ${denied.length - SHOWN} more` : "";
     yield {

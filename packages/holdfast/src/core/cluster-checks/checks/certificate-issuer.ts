@@ -5,7 +5,7 @@ export const certificateIssuer: ClusterCheck = {
   severity: "error",
   asks: "The ClusterIssuer in the fleet file exists and is ready.",
   why: "Without it, no certificates are issued, and browsers reject the site.",
-  *judge({ member, objects, kubectl }, { traffic: { tls } }) {
+  *evaluate({ member, objects, kubectl }, { traffic: { tls } }) {
     const { clusterIssuers, definitions } = objects;
     // If cert-manager is missing, `custom-resources` reports it.
     const hasCertManager = definitions?.some(({ spec }) => spec.group === "cert-manager.io") === true;

@@ -9,7 +9,7 @@ export const clusterVersion: ClusterCheck = {
   severity: "error",
   asks: `The cluster runs Kubernetes 1.${OLDEST_POSSIBLE} or later, preferably 1.${TESTED.from} to 1.${TESTED.to}.`,
   why: "Older API servers reject the manifests, and newer versions haven't been tested.",
-  *judge({ version }) {
+  *evaluate({ version }) {
     const minor = Number(/^v?1\.(\d+)/.exec(version)?.[1]);
     if (minor >= TESTED.from && minor <= TESTED.to) return;
     const isTooOld = minor < OLDEST_POSSIBLE;

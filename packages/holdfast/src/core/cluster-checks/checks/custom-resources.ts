@@ -26,7 +26,7 @@ export const customResources: ClusterCheck = {
   severity: "error",
   asks: "The operators that the fleet's resources need are installed.",
   why: "The API server rejects unknown kinds, which stops the deployment.",
-  *judge({ manifests, objects, member }, { addons }) {
+  *evaluate({ manifests, objects, member }, { addons }) {
     const { definitions } = objects;
     if (definitions === undefined) return;
     const missing = new Map<string, Set<string>>();

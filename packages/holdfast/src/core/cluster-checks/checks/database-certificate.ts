@@ -5,7 +5,7 @@ export const databaseCertificate: ClusterCheck = {
   severity: "warning",
   asks: "The certificates of the databases are valid for at least 90 more days, or for a quarter of their lifetime if that is less.",
   why: "Standbys and applications reject a server with an expired certificate.",
-  *judge({ objects }) {
+  *evaluate({ objects }) {
     for (const { store, daysLeft } of objects.certificates ?? []) {
       yield {
         severity: daysLeft < 0 ? "error" : "warning",

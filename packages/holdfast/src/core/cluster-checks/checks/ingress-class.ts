@@ -20,7 +20,7 @@ export const ingressClass: ClusterCheck = {
   severity: "error",
   asks: "Each site has the ingress controller that the fleet file specifies.",
   why: "Without it, users can't reach the site, even if everything else is healthy.",
-  *judge({ manifests, objects, member }, { traffic, addons }) {
+  *evaluate({ manifests, objects, member }, { traffic, addons }) {
     const wanted = new Set(manifests.flatMap(classOf));
     const classes = objects.ingressClasses;
     if (classes === undefined) return;

@@ -8,7 +8,7 @@ export const loadBalancerAddress: ClusterCheck = {
   severity: "error",
   asks: "Services of type LoadBalancer get the addresses in the fleet file.",
   why: "Users, DNS resolvers and other sites connect to these addresses. A Service without an address can't be reached.",
-  *judge(cluster) {
+  *evaluate(cluster) {
     const { manifests, objects, kubectl } = cluster;
     const wanted = manifests.filter(isLoadBalancer);
     if (wanted.length === 0 || objects.services === undefined) return;

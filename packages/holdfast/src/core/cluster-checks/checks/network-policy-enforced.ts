@@ -9,7 +9,7 @@ export const networkPolicyEnforced: ClusterCheck = {
   severity: "warning",
   asks: "The cluster's network plugin enforces network policies.",
   why: "Every cluster accepts network policies. If no plugin enforces them, any pod can connect to the databases.",
-  *judge({ objects }) {
+  *evaluate({ objects }) {
     const names = (objects.daemonSets ?? []).map(({ metadata }) => metadata.name);
     const plugin = names.find((name) => IGNORES.test(name));
     if (plugin === undefined || names.some((name) => ENFORCES.test(name))) return;

@@ -6,7 +6,7 @@ export const nodeReady: ClusterCheck = {
   severity: "warning",
   asks: "Every node is ready and has enough memory, disk space and process IDs.",
   why: "Pods are evicted from an unhealthy node or can't start on it, so the site has less capacity than expected.",
-  *judge({ objects, kubectl }) {
+  *evaluate({ objects, kubectl }) {
     for (const { metadata, status } of objects.nodes ?? []) {
       const conditions = status?.conditions ?? [];
       const pressure = conditions.find(({ type, status: state }) => type.endsWith("Pressure") && state === "True");

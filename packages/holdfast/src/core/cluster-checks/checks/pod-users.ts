@@ -6,7 +6,7 @@ export const podUsers: ClusterCheck = {
   severity: "error",
   asks: "The fleet file identifies OpenShift clusters.",
   why: "OpenShift assigns a range of user IDs to each namespace, and rejects pods with other IDs. With `distribution: OpenShift`, the manifests contain no user IDs.",
-  *judge({ member, objects }) {
+  *evaluate({ member, objects }) {
     const isOpenShift = objects.definitions?.some(({ spec }) => spec.group.endsWith(".openshift.io")) === true;
     if (!isOpenShift || assignsPodUsers(member.platform)) return;
     yield {

@@ -6,7 +6,7 @@ export const pullSecret: ClusterCheck = {
   severity: "error",
   asks: "The Secret for pulling images exists in every namespace that needs it.",
   why: "Pods can't start if their image can't be pulled.",
-  *judge({ manifests, objects, kubectl }, { application, registry }) {
+  *evaluate({ manifests, objects, kubectl }, { application, registry }) {
     const { pullSecret: name } = registry;
     const { secrets } = objects;
     if (name === undefined || secrets === undefined) return;

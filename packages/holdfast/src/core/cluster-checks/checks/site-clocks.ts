@@ -9,7 +9,7 @@ export const siteClocks: ClusterCheck = {
   severity: "warning",
   asks: "The clocks of all sites differ by a few seconds at most.",
   why: "Failover doesn't depend on clocks. However, a site whose clock is behind rejects new certificates and logins from other sites, and its logs are hard to correlate.",
-  *judge(cluster, _, others) {
+  *evaluate(cluster, _, others) {
     // Reports the clock that differs most from the others; with two sites, the later one in the file.
     const all = [...others, cluster];
     const middle = medianOf(all.filter(({ clock }) => Number.isFinite(clock.errorMs)));

@@ -14,7 +14,7 @@ export const siteConnections: ClusterCheck = {
   severity: "error",
   asks: "Pods at each site can connect to the Kubernetes API, databases and ingress of the other sites, and the certificates match the addresses.",
   why: "A site that can't reach the other API servers can't get a majority of votes. The problem stays hidden until another site fails and writes stop.",
-  *judge({ contacts, contactProblem, member, kubectl }, fleet, others) {
+  *evaluate({ contacts, contactProblem, member, kubectl }, fleet, others) {
     if (contactProblem !== undefined) {
       yield {
         severity: "warning",

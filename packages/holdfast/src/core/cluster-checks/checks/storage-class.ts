@@ -7,7 +7,7 @@ export const storageClass: ClusterCheck = {
   severity: "error",
   asks: "The storage class of each database exists, and its volumes can grow.",
   why: "Without a storage class, the volume is never created, and the database can't start. A volume that can't grow must be replaced when it is full.",
-  *judge({ manifests, objects, kubectl }) {
+  *evaluate({ manifests, objects, kubectl }) {
     const classes = objects.storageClasses;
     if (classes === undefined) return;
     const zones = new Set(
@@ -21,7 +21,7 @@ export const storageClass: ClusterCheck = {
       if (seen.has(key)) continue;
       seen.add(key);
       if (used === undefined) yield missing(store, className, classes, kubectl);
-      else yield* judgeClass(used, store, zones.size > 1, kubectl);
+      else yield* checkClass(used, store, zones.size > 1, kubectl);
       if (found.length > 1) {
         yield {
           severity: "warning",
@@ -59,7 +59,7 @@ function missing(
   };
 }
 
-function* judgeClass(
+function* checkClass(
   { metadata: { name }, allowVolumeExpansion, reclaimPolicy, volumeBindingMode }: StorageClass,
   store: string,
   hasZones: boolean,

@@ -12,7 +12,7 @@ export const volumeAvailable: ClusterCheck = {
   severity: "error",
   asks: "If the storage class doesn't provision volumes dynamically, a free volume of sufficient size exists for each database and its backups.",
   why: "Without a volume, the pod is never scheduled, and `apply` can't complete.",
-  *judge({ manifests, objects, kubectl }) {
+  *evaluate({ manifests, objects, kubectl }) {
     const { storageClasses, persistentVolumes } = objects;
     if (storageClasses === undefined || persistentVolumes === undefined) return;
     const claims = wantedClaims(manifests).flatMap((claim) => {

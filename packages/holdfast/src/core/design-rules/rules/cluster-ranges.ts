@@ -83,14 +83,14 @@ function* checkOwn({ name, network, path, podsInNetwork }: Place): Iterable<Viol
     if (range === undefined || space === undefined || (key === "podRange" && podsInNetwork)) continue;
     yield {
       path: [...path, key],
-      message: `${WHOSE[key]} of ${name} (${range}) overlap with its own network, ${space}: machines there would be unreachable`,
+      message: `${RANGE_USERS[key]} of ${name} (${range}) overlap with its own network, ${space}: machines there would be unreachable`,
       hint: "Use a range outside all networks that the cluster connects to.",
     };
   }
   yield* checkDnsAddress(name, network, path);
 }
 
-const WHOSE = { podRange: "pods", serviceRange: "services" } as const;
+const RANGE_USERS = { podRange: "pods", serviceRange: "services" } as const;
 
 function* checkAgainst({ name, network, path }: Place, other: Place): Iterable<Violation> {
   for (const key of ["podRange", "serviceRange"] as const) {
@@ -99,7 +99,7 @@ function* checkAgainst({ name, network, path }: Place, other: Place): Iterable<V
     if (range === undefined || position < 0) continue;
     yield {
       path: [...path, key],
-      message: `${WHOSE[key]} of ${name} (${range}) overlap with ${other.name} (${String(other.network.addressSpaces[position])}): the cluster couldn't reach that site`,
+      message: `${RANGE_USERS[key]} of ${name} (${range}) overlap with ${other.name} (${String(other.network.addressSpaces[position])}): the cluster couldn't reach that site`,
       hint: "Use a range outside the address spaces of all linked sites.",
       related: [{ path: [...other.path, "addressSpaces", position], message: `the range of ${other.name}` }],
     };

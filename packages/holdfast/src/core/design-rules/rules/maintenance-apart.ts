@@ -24,7 +24,7 @@ export const maintenanceApart: DesignRule = {
       }
       const other = windows
         .slice(0, index)
-        .findIndex((earlier) => earlier.site !== window.site && meet(earlier, window));
+        .findIndex((earlier) => earlier.site !== window.site && overlaps(earlier, window));
       if (other >= 0) {
         yield {
           path: ["maintenance", "windows", index],
@@ -38,7 +38,7 @@ export const maintenanceApart: DesignRule = {
 };
 
 /** Returns whether the windows overlap in any week of the year. */
-function meet(a: MaintenanceWindow, b: MaintenanceWindow): boolean {
+function overlaps(a: MaintenanceWindow, b: MaintenanceWindow): boolean {
   const [first, second] = [spansOf(a), spansOf(b)];
   if (first === undefined || second === undefined) return false;
   return first.some((spans, week) => spans.some((one) => second[week]?.some((other) => overlap(one, other)) ?? false));

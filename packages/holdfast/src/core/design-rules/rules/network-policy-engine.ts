@@ -1,7 +1,7 @@
 import { hubSitesOf, networkPolicyProblem } from "../../azure-stack-hub/index.ts";
 import type { DesignRule } from "../rule.ts";
 
-const WAY_OUT =
+const FIX_HINT =
   "Use networkPlugin: azure with networkPolicy: azure, and remove podRange. Neither can be changed on an existing cluster.";
 
 export const networkPolicyEngine: DesignRule = {
@@ -24,19 +24,19 @@ export const networkPolicyEngine: DesignRule = {
           path: [...path, "networkPlugin"],
           severity: "warning",
           message: `network policies have no effect at ${site.name}, so every pod can connect to the databases`,
-          hint: plugin === "azure" ? "Add networkPolicy: azure." : WAY_OUT,
+          hint: plugin === "azure" ? "Add networkPolicy: azure." : FIX_HINT,
         };
       } else if (problem !== undefined) {
         yield {
           path: [...path, "networkPolicy"],
           message: `AKS Engine can't install ${policy} at ${site.name}: ${problem}`,
-          hint: WAY_OUT,
+          hint: FIX_HINT,
         };
       } else if (plugin !== policy) {
         yield {
           path: [...path, "networkPolicy"],
           message: `AKS Engine refuses networkPolicy: ${policy} with networkPlugin: ${plugin} at ${site.name}`,
-          hint: WAY_OUT,
+          hint: FIX_HINT,
           related: [{ path: [...path, "networkPlugin"], message: "the plugin" }],
         };
       }

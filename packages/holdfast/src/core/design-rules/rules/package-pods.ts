@@ -23,8 +23,8 @@ export const packagePods: DesignRule = {
 };
 
 /** Security settings that holdfast adds to the components' pods. */
-const SOUND_POD = { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } };
-const SOUND_CONTAINER = { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } };
+const SECURE_POD = { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } };
+const SECURE_CONTAINER = { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } };
 
 /** Returns the pods of components as changed by patches. The unpatched parts already comply with the standard. */
 function* patchedPods({ application }: Fleet): Iterable<Pick<PackageWorkload, "path" | "title" | "pod">> {
@@ -33,10 +33,10 @@ function* patchedPods({ application }: Fleet): Iterable<Pick<PackageWorkload, "p
     if (spec === undefined) continue;
     const containers = (spec.containers ?? []).map((container) =>
       container.name === name
-        ? { ...container, securityContext: { ...SOUND_CONTAINER, ...container.securityContext } }
+        ? { ...container, securityContext: { ...SECURE_CONTAINER, ...container.securityContext } }
         : container,
     );
-    const pod = { ...spec, containers, securityContext: { ...SOUND_POD, ...spec.securityContext } };
+    const pod = { ...spec, containers, securityContext: { ...SECURE_POD, ...spec.securityContext } };
     yield { path: ["application", "components", index, "patch", "pod"], title: `the patched component ${name}`, pod };
   }
 }

@@ -34,7 +34,7 @@ export const singlePointOfFailure: DesignRule = {
     }
     const stoppedBy = (id: string | undefined) => stops.get(byId.get(id ?? "") ?? NO_COMPONENT) ?? [];
     for (const [component, stopped] of stops) {
-      const outer = wholesOf(component, byId).flatMap((id) => stoppedBy(id));
+      const outer = ancestorsOf(component, byId).flatMap((id) => stoppedBy(id));
       if (stopped.every((capability) => outer.includes(capability))) continue;
       yield violation(component, stopped, byHand.has(component.id) ? { isPromised } : undefined);
     }
@@ -51,9 +51,9 @@ function isBesideSites({ kind, site }: FaultComponent): boolean {
   return site === undefined && kind !== "data-centre" && kind !== "cloud-region" && kind !== "hub";
 }
 
-function wholesOf({ within }: FaultComponent, byId: ReadonlyMap<string, FaultComponent>): string[] {
+function ancestorsOf({ within }: FaultComponent, byId: ReadonlyMap<string, FaultComponent>): string[] {
   const outer = within === undefined ? undefined : byId.get(within);
-  return outer === undefined ? [] : [outer.id, ...wholesOf(outer, byId)];
+  return outer === undefined ? [] : [outer.id, ...ancestorsOf(outer, byId)];
 }
 
 /** Writes continue without the component after manual action. */

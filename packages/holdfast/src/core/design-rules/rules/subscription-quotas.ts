@@ -33,7 +33,7 @@ export const subscriptionQuotas: DesignRule = {
 };
 
 function checkQuota(subscription: Subscription, quota: QuotaName, demand: QuotaDemand): Violation | undefined {
-  const stated = leastStated(subscription, quota);
+  const stated = lowestQuota(subscription, quota);
   const limit = stated?.limit ?? defaultQuotas[quota];
   if (demand.needed <= limit) return undefined;
   const { name, hub, sites } = subscription;
@@ -55,7 +55,7 @@ function checkQuota(subscription: Subscription, quota: QuotaName, demand: QuotaD
 }
 
 /** Returns the lowest value if several sites of a subscription set the same quota. */
-function leastStated({ sites }: Subscription, quota: QuotaName): { limit: number; index: number } | undefined {
+function lowestQuota({ sites }: Subscription, quota: QuotaName): { limit: number; index: number } | undefined {
   let least: { limit: number; index: number } | undefined;
   for (const { site, index } of sites) {
     const limit = site.quotas[quota];

@@ -89,7 +89,7 @@ function cell(text: string): string {
 }
 
 /** Refers to the vault's template, if there is one, because a deployment replaces permissions that were set manually. */
-function whoGivesRights(fleet: Fleet): string {
+function permissionsNote(fleet: Fleet): string {
   const hub = fleet.sites.filter(isHubSite).find((site) => isFleetVault(fleet, vaultOf(site)));
   const folder = publicVault(fleet) === undefined ? hub?.name : "_azure";
   return folder === undefined
@@ -122,7 +122,7 @@ function howTo(fleet: Fleet, provider: Provider): readonly string[] {
       return [
         `1. \`_secrets/create-missing.sh\` generates the random values, and lists those that you have to provide. ${fill}`,
         "2. The pipeline's identity can read all values, and stores the logins that it creates. Key Vault can't grant access to individual",
-        `   secrets, so use this vault for nothing else. Only administrators can delete values. ${whoGivesRights(fleet)}\n`,
+        `   secrets, so use this vault for nothing else. Only administrators can delete values. ${permissionsNote(fleet)}\n`,
       ];
     case "hashicorp-vault":
       return [

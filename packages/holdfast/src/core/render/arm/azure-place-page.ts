@@ -22,10 +22,10 @@ export function azurePlacePage(place: AzurePlace): string {
       ? `\`${planned.virtualNetwork}\` already exists, so only the gateway's subnet is added. Compare the output \`addressSpaces\` with the fleet file. If it already has a VPN gateway, add \`createVpnGateway=false\` here, and pass the gateway's name in phase 2.`
       : `Creates \`${planned.virtualNetwork}\` if it doesn't exist. Don't redeploy the network later, because that would delete other subnets.`,
     `\`gatewayRange\` (${planned.gatewayRange}) must be free. The subnet gets no security group and no route table.`,
-    ...(planned.exists ? [] : [code(lookForNetwork(place))]),
+    ...(planned.exists ? [] : [code(detectNetworkCommand(place))]),
     code(network),
     "Creating the gateway takes up to 45 minutes. The other sites need its address:",
-    code(tellAddress(place)),
+    code(publishAddressCommand(place)),
     "## Phase 2: tunnels",
     `Wait until phase 1 is complete at ${place.peers.map(({ member }) => member.name).join(", ")}, because their addresses are needed:`,
     code(peerAddresses(place)),
@@ -64,7 +64,7 @@ function signIn({ region, planned, fleet }: AzurePlace): string {
   ].join("\n");
 }
 
-function lookForNetwork({ planned }: AzurePlace): string {
+function detectNetworkCommand({ planned }: AzurePlace): string {
   const query = `contains([].name, '${planned.virtualNetwork}') && 'false' || 'true'`;
   return `CREATE_NETWORK=$(az network vnet list --resource-group ${shellQuote(planned.resourceGroup)} --output tsv \\\n  --query ${shellQuote(query)})`;
 }
@@ -73,7 +73,7 @@ function addressOf(site: string): string {
   return shellVariable("GATEWAY_ADDRESS", site).slice(1);
 }
 
-function tellAddress({ fleet, name, planned }: AzurePlace): string {
+function publishAddressCommand({ fleet, name, planned }: AzurePlace): string {
   const provider = providerOf(fleet);
   return [
     `${addressOf(name)}=$(az deployment group show --name 1-network --resource-group ${shellQuote(planned.resourceGroup)} --query properties.outputs.gatewayAddress.value --output tsv)`,

@@ -4,7 +4,7 @@ import type { HubPlace } from "./hub-place.ts";
 import { plannedNetwork } from "./hub-place.ts";
 import { installTools } from "./install-script.ts";
 import { resourceName } from "./names.ts";
-import { nobodyElse } from "./security-rules.ts";
+import { denyAllOther } from "./security-rules.ts";
 import type { SecurityRule } from "./security-rules.ts";
 import { parameter } from "./template.ts";
 import type { Parameter, Template } from "./template.ts";
@@ -122,8 +122,8 @@ function agentRules(place: HubPlace): readonly SecurityRule[] {
             [planned.nodes.range],
           ),
         ]),
-    nobodyElse("Inbound"),
-    nobodyElse("Outbound"),
+    denyAllOther("Inbound"),
+    denyAllOther("Outbound"),
   ];
 }
 

@@ -1,6 +1,6 @@
 import type { HubPlace } from "./hub-place.ts";
 import { installTools } from "./install-script.ts";
-import { nobodyElse } from "./security-rules.ts";
+import { denyAllOther } from "./security-rules.ts";
 import { parameter } from "./template.ts";
 import type { Parameter, Template } from "./template.ts";
 import { machineTemplate } from "./virtual-machine.ts";
@@ -37,7 +37,7 @@ export function helperTemplate(place: HubPlace): Template {
         from: [`[${parameter("operatorRange")}]`],
         ports: [22],
       },
-      nobodyElse("Inbound"),
+      denyAllOther("Inbound"),
     ],
     rulesParameters: { operatorRange },
     install: helperScript(place),

@@ -23,7 +23,7 @@ export function logAnalyticsTemplate(fleet: Fleet): Template | undefined {
   const workspace = parameter("workspaceName");
   const id = idOf(WORKSPACE, expression(workspace));
   const retentionInDays = Math.min(Math.max(monitoring.retentionDays, RETENTION_DAYS.min), RETENTION_DAYS.max);
-  const told = monitoring.alertMail !== undefined;
+  const hasAlertMail = monitoring.alertMail !== undefined;
   return {
     parameters: {
       workspaceName: {
@@ -36,7 +36,7 @@ export function logAnalyticsTemplate(fleet: Fleet): Template | undefined {
         about: "Name of the Application Insights resource.",
         value: applicationInsights(fleet),
       },
-      ...(told ? { alertMail: mailParameter(monitoring.alertMail) } : {}),
+      ...(hasAlertMail ? { alertMail: mailParameter(monitoring.alertMail) } : {}),
     },
     resources: [
       {
@@ -59,8 +59,8 @@ export function logAnalyticsTemplate(fleet: Fleet): Template | undefined {
         dependsOn: [`[${id}]`],
         properties: { category: "holdfast", displayName: title, query, version: 2 },
       })),
-      ...(told ? [actionGroup(name)] : []),
-      ...queryRules(fleet).map((rule) => scheduledQueryRule(rule, name, id, told)),
+      ...(hasAlertMail ? [actionGroup(name)] : []),
+      ...queryRules(fleet).map((rule) => scheduledQueryRule(rule, name, id, hasAlertMail)),
     ],
     outputs: { workspaceId: { type: "string", value: `[reference(${id}).customerId]` } },
   };
@@ -96,14 +96,14 @@ function groupName(fleet: string): string {
 const SEVERITY = { critical: 1, warning: 2 } as const;
 
 /** Each row of the result triggers an alert, which is resolved when the row disappears. */
-function scheduledQueryRule(rule: QueryRule, fleet: string, workspaceId: string, told: boolean): Resource {
+function scheduledQueryRule(rule: QueryRule, fleet: string, workspaceId: string, hasAlertMail: boolean): Resource {
   const group = idOf(ACTION_GROUP, groupName(fleet));
   return {
     ...azureType("Microsoft.Insights/scheduledQueryRules"),
     name: `${fleet}-${rule.name}`,
     location: HERE,
     kind: "LogAlert",
-    dependsOn: [`[${workspaceId}]`, ...(told ? [`[${group}]`] : [])],
+    dependsOn: [`[${workspaceId}]`, ...(hasAlertMail ? [`[${group}]`] : [])],
     properties: {
       displayName: `${fleet}: ${rule.name}`,
       description: rule.summary,
@@ -127,7 +127,7 @@ function scheduledQueryRule(rule: QueryRule, fleet: string, workspaceId: string,
       autoMitigate: true,
       // The table exists only after the first samples, and queries are invalid until then.
       skipQueryValidation: true,
-      ...(told ? { actions: { actionGroups: [`[${group}]`] } } : {}),
+      ...(hasAlertMail ? { actions: { actionGroups: [`[${group}]`] } } : {}),
     },
   };
 }

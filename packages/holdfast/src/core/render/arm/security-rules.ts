@@ -58,7 +58,7 @@ function oneOrMore(one: string, several: string, values: readonly string[] = ["*
   return more.length === 0 ? { [one]: first } : { [several]: values };
 }
 
-export const nobodyElse = (direction: SecurityRule["direction"]): SecurityRule => ({
+export const denyAllOther = (direction: SecurityRule["direction"]): SecurityRule => ({
   name: direction === "Inbound" ? "deny-other-inbound" : "deny-other-outbound",
   about: "Everything else, including networks connected by VPN.",
   direction,
@@ -118,7 +118,7 @@ export function nodeRules(place: HubPlace, planned: PlannedNetwork): readonly Se
         ports: [443],
       }),
     );
-  return [...rules, ...peerRules(place), nobodyElse("Inbound")];
+  return [...rules, ...peerRules(place), denyAllOther("Inbound")];
 }
 
 function userRules({ fleet, addresses }: HubPlace): readonly SecurityRule[] {
@@ -218,6 +218,6 @@ export function helperRules(): readonly SecurityRule[] {
       from: [`[${parameter("operatorRange")}]`],
       ports: [22],
     }),
-    nobodyElse("Inbound"),
+    denyAllOther("Inbound"),
   ];
 }

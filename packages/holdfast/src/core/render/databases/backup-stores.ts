@@ -1,5 +1,5 @@
 import type { Backup, Fleet, Site, SiteName, Store } from "../../spec/index.ts";
-import { parseObjectStoreUrl, reachedAt } from "../kubernetes/index.ts";
+import { parseObjectStoreUrl, objectStoreHostPort } from "../kubernetes/index.ts";
 
 /** Object storage where an operator sends backups, with one of the two protocols that both operators support. */
 export interface BackupStore {
@@ -43,7 +43,7 @@ export function backupStores(fleet: Fleet, store: Store, takenAt: SiteName): rea
               name,
               kind,
               ...parseObjectStoreUrl(kind, url),
-              port: reachedAt(kind, url).port,
+              port: objectStoreHostPort(kind, url).port,
               secret: secret ?? `${store.name}-backup-${name}`,
             },
           ]

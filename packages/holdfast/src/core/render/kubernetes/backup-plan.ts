@@ -21,19 +21,19 @@ export function backupsAt({ fleet, name }: Pick<SiteContext, "fleet" | "name">):
 }
 
 /** Returns the site that stores the backups taken at `site`: the first target that is a different site (R99). */
-function keeperOf(site: SiteName, { targets }: Backup): SiteName | undefined {
+function backupReceiverOf(site: SiteName, { targets }: Backup): SiteName | undefined {
   return targets.find((target) => target !== site);
 }
 
 /** Sites whose backups a site stores. */
 export function sendersTo(site: SiteName, { store, backup }: StoreBackup): readonly SiteName[] {
-  return store.sites.filter((sender) => keeperOf(sender, backup) === site);
+  return store.sites.filter((sender) => backupReceiverOf(sender, backup) === site);
 }
 
 /** Where a site sends its backups, if another site stores them. */
-export function keeperFor({ name, peers }: SiteContext, { store, backup }: StoreBackup): Member | undefined {
+export function backupReceiverFor({ name, peers }: SiteContext, { store, backup }: StoreBackup): Member | undefined {
   if (!store.sites.includes(name)) return undefined;
-  return peers.find((peer) => peer.name === keeperOf(name, backup));
+  return peers.find((peer) => peer.name === backupReceiverOf(name, backup));
 }
 
 /** External targets that holdfast supports. Others need manual work (design rule `backup-taken`). */
@@ -49,7 +49,7 @@ export const SECRET_MOUNT = "/etc/holdfast/secrets";
 export function renderPlan(context: SiteContext, { store, backup }: StoreBackup): string {
   const { name, fleet } = context;
   const isServer = store.sites.includes(name);
-  const keeper = keeperFor(context, { store, backup });
+  const keeper = backupReceiverFor(context, { store, backup });
   return JSON.stringify({
     store: store.name,
     ...(isServer ? { server: { host: store.name, port: POSTGRESQL_PORT, name: serverName(store.name, name) } } : {}),
@@ -104,7 +104,7 @@ export function parseObjectStoreUrl(kind: "s3" | "azure-blob", url: string) {
   };
 }
 
-export function reachedAt(kind: "s3" | "azure-blob", url: string): HostPort {
+export function objectStoreHostPort(kind: "s3" | "azure-blob", url: string): HostPort {
   const { endpoint = "https://s3.amazonaws.com" } = parseObjectStoreUrl(kind, url);
   const [, host = "", port = "443"] = /^https:\/\/([^:/]+)(?::(\d+))?/.exec(endpoint) ?? [];
   return { host, port: Number(port) };

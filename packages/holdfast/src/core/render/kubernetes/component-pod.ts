@@ -79,7 +79,7 @@ export function podTemplate(
               ? {}
               : { readinessProbe: renderProbe(probes.readiness, component.ports) }),
             ...(probes.liveness === undefined ? {} : { livenessProbe: renderProbe(probes.liveness, component.ports) }),
-            ...lingering(component),
+            ...preStopDelay(component),
             resources: resourcesOf(component.resources),
             securityContext: containerSecurityContext,
             ...(volumeMounts.length === 0 ? {} : { volumeMounts }),
@@ -144,7 +144,7 @@ function postgresqlEnvironment(stores: readonly Store[]) {
  * Keeps a terminating pod serving briefly, because endpoint changes take time to reach proxies. Otherwise users would see refused
  * connections during every rollout.
  */
-function lingering({ ports, terminationGraceSeconds }: Component) {
+function preStopDelay({ ports, terminationGraceSeconds }: Component) {
   const seconds = Math.min(5, Math.floor(terminationGraceSeconds / 3));
   return ports.length === 0 || seconds === 0 ? {} : { lifecycle: { preStop: { sleep: { seconds } } } };
 }

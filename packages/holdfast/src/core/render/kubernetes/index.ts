@@ -1,4 +1,4 @@
-export { backedUpStores, backupsAt, parseObjectStoreUrl, reachedAt, sendersTo } from "./backup-plan.ts";
+export { backedUpStores, backupsAt, parseObjectStoreUrl, objectStoreHostPort, sendersTo } from "./backup-plan.ts";
 export { clientsOf } from "./clients.ts";
 export { configurationAt, openPortName, renderComponent } from "./component.ts";
 export { CONTACT_LABEL, CONTACT_POD, renderContactPod } from "./contact-pod.ts";

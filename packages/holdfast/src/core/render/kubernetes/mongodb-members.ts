@@ -13,7 +13,7 @@ import { podSecurityContext, pullSecrets, sealedSecurityContext, temporaryMount,
 const MOUNT = "/etc/holdfast";
 const CONTAINER = "members";
 /** The script's exit code when manual action is required. A retry wouldn't help. */
-const NEEDS_A_PERSON = 3;
+const EXIT_MANUAL_ACTION = 3;
 /** Other sites may be deployed days later. */
 const WAIT_DAYS_MAX = 7;
 /** How long a finished Job is kept. Once it is deleted, the next deployment recreates it, which corrects any drift. */
@@ -42,7 +42,7 @@ export function renderMembersJob(context: SiteContext, store: MongodbStore): rea
     ttlSecondsAfterFinished: KEPT_SECONDS,
     podFailurePolicy: {
       rules: [
-        { action: "FailJob", onExitCodes: { containerName: CONTAINER, operator: "In", values: [NEEDS_A_PERSON] } },
+        { action: "FailJob", onExitCodes: { containerName: CONTAINER, operator: "In", values: [EXIT_MANUAL_ACTION] } },
         // A drained node doesn't count as a failure.
         { action: "Ignore", onPodConditions: [{ type: "DisruptionTarget", status: "True" }] },
       ],

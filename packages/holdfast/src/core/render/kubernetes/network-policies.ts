@@ -15,7 +15,7 @@ import {
 } from "../../cluster-objects/index.ts";
 import type { Manifest } from "../../cluster-objects/index.ts";
 import type { Member, SiteContext } from "./context.ts";
-import { backedUpStores, keeperFor, objectStoresOf, reachedAt, sendersTo } from "./backup-plan.ts";
+import { backedUpStores, backupReceiverFor, objectStoresOf, objectStoreHostPort, sendersTo } from "./backup-plan.ts";
 import type { StoreBackup } from "./backup-plan.ts";
 import { clientsOf, jobsOf, podsOf, podsOfPackage } from "./clients.ts";
 import type { PodSelector } from "./clients.ts";
@@ -178,10 +178,10 @@ export function backupPolicy(context: SiteContext, planned: StoreBackup): Manife
   if (senders.length > 0) ingress.push({ ...fromPeers(senders), ports: [tcp(BACKUP_PORT)] });
   // Metrics. Everything else on this port requires a signature.
   ingress.push({ from: [{ namespaceSelector: {} }], ports: [tcp(BACKUP_PORT)] });
-  const keeper = keeperFor(context, planned)?.addresses.peering.dataHost;
+  const keeper = backupReceiverFor(context, planned)?.addresses.peering.dataHost;
   const remote = [
     ...(keeper === undefined ? [] : [{ host: keeper, port: backup.port }]),
-    ...objectStoresOf(backup).map(({ kind, url }) => reachedAt(kind, url)),
+    ...objectStoresOf(backup).map(({ kind, url }) => objectStoreHostPort(kind, url)),
   ];
   const egress: Rule[] = [
     { to: [podsOf(fleet, store.name)], ports: [tcp(POSTGRESQL_PORT)] },

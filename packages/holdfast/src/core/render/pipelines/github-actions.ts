@@ -10,7 +10,7 @@ import {
   commandOf,
   environmentName,
   fetching,
-  keptByService,
+  pipelineStoresSecrets,
   keptState,
   modeChoice,
   needsAzure,
@@ -191,7 +191,9 @@ function environmentOf(fleet: Fleet, stage: Stage): Readonly<Record<string, stri
   const fromSecret = (env: string, name: string) => [env, `\${{ secrets.${name} }}`] as const;
   return Object.fromEntries([
     ...(needsVault(fleet, stage) ? vaultLogin.map((name) => fromSecret(name, name)) : []),
-    ...(keptByService(fleet) ? secretsOf(fleet, stage).map(({ env, reference }) => fromSecret(env, reference)) : []),
+    ...(pipelineStoresSecrets(fleet)
+      ? secretsOf(fleet, stage).map(({ env, reference }) => fromSecret(env, reference))
+      : []),
     ...(stage.keepsState ? [[keptState.variable, "${{ github.workspace }}/state"] as const] : []),
     ...stage.variables.map((name) => [name, `\${{ vars.${name} }}`] as const),
   ]);

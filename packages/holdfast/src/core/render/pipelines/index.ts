@@ -8,7 +8,7 @@ import { jenkinsFiles } from "./jenkinsfile.ts";
 import { pipelinesPage } from "./readme.ts";
 import { applicationScript, verifyScript, platformScript } from "./scripts/cluster-stages.ts";
 import { databasesScript } from "./scripts/database-stages.ts";
-import { aloneScript, azureScript, checkScript } from "./scripts/fleet-scripts.ts";
+import { singleRunScript, azureScript, checkScript } from "./scripts/fleet-scripts.ts";
 import { clusterScript, connectionsScript, infrastructureScript, placeOf } from "./scripts/hub-scripts.ts";
 
 export { OPERATED_STORES } from "./scripts/database-stages.ts";
@@ -28,7 +28,7 @@ function* renderPipelines(fleet: Fleet, sites: ReadonlySet<SiteName>): Generator
       { path: "check.sh", content: checkScript, executable: true },
       ...(azure === undefined ? [] : [{ path: "azure.sh", content: azure, executable: true }]),
       ...(fleet.delivery.kind === "azure-pipelines"
-        ? [{ path: "alone.sh", content: aloneScript, executable: true }]
+        ? [{ path: "alone.sh", content: singleRunScript, executable: true }]
         : []),
       ...definitionOf(fleet),
     ],

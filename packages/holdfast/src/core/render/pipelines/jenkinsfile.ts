@@ -11,7 +11,7 @@ import {
   choicesOf,
   commandOf,
   fetching,
-  keptByService,
+  pipelineStoresSecrets,
   keptState,
   modeChoice,
   needsAzure,
@@ -204,7 +204,7 @@ function runLines(fleet: Fleet, stage: Stage): readonly string[] {
     : needsVault(fleet, stage)
       ? `inVault(${command})`
       : `sh ${command}`;
-  const bindings = keptByService(fleet)
+  const bindings = pipelineStoresSecrets(fleet)
     ? secretsOf(fleet, stage).map(
         ({ env, reference }) => `string(credentialsId: ${quote(reference)}, variable: ${quote(env)})`,
       )

@@ -17,7 +17,7 @@ import { addonsAt } from "../helm/index.ts";
 import { registersOf, requiredSecrets } from "../kubernetes/index.ts";
 import { agentFor, agentForFleet } from "./agents.ts";
 import type { Agent } from "./agents.ts";
-import { OPERATED_STORES, waitsForLater } from "./scripts/database-stages.ts";
+import { OPERATED_STORES, dependsOnLaterSite } from "./scripts/database-stages.ts";
 import { deployOrder } from "./scripts/deploy-order.ts";
 import { azureScript, azureVariables } from "./scripts/fleet-scripts.ts";
 import {
@@ -284,7 +284,7 @@ function databasesStage(
  * the other members.
  */
 function restStages(fleet: Fleet, member: Member): readonly Stage[] {
-  if (!operatedStoresAt(fleet, member).some((each) => waitsForLater(fleet, each))) return [];
+  if (!operatedStoresAt(fleet, member).some((each) => dependsOnLaterSite(fleet, each))) return [];
   return [
     databasesStage(fleet, member, {
       id: id("databases_rest", member.name),

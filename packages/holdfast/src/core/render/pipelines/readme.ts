@@ -19,8 +19,8 @@ export function pipelinesPage(fleet: Fleet): string {
     ...setUp(fleet),
     ...IMAGES,
     ...databases(fleet),
-    ...whenASiteIsDead(fleet),
-    ...whenItFails(fleet),
+    ...siteDownSection(fleet),
+    ...failureSection(fleet),
     "## Agents\n",
     "Hosted agents can use endpoints that are reachable from the Internet. `scale` and `upgrade` of AKS Engine also drain nodes, so they need",
     "both endpoints. Self-hosted agents need only outgoing HTTPS connections (port 443).\n",
@@ -144,7 +144,7 @@ function databases(fleet: Fleet): readonly string[] {
 }
 
 /** A stage without a running agent doesn't fail: it waits, and so do all later ones. */
-function whenASiteIsDead({ sites, delivery: { kind } }: Fleet): readonly string[] {
+function siteDownSection({ sites, delivery: { kind } }: Fleet): readonly string[] {
   if (sites.length < 2) return [];
   const push = kind === "github-actions" ? "a push" : "a commit";
   return [
@@ -158,7 +158,7 @@ function whenASiteIsDead({ sites, delivery: { kind } }: Fleet): readonly string[
   ];
 }
 
-function whenItFails({ delivery }: Fleet): readonly string[] {
+function failureSection({ delivery }: Fleet): readonly string[] {
   const state =
     delivery.kind === "azure-pipelines"
       ? "The artifact is restored from the last successful run. After a failed run, use the same agent, whose own copy is newer, or copy the artifact manually."

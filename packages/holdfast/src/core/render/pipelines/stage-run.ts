@@ -119,7 +119,7 @@ export function secretsOf(fleet: Fleet, { secrets }: Stage): readonly StageSecre
 }
 
 /** True if the pipeline system stores the secrets, and adds them to the environment of scripts that list them. */
-export function keptByService({ access }: Fleet): boolean {
+export function pipelineStoresSecrets({ access }: Fleet): boolean {
   return access.secrets.kind === "kubernetes";
 }
 
@@ -135,7 +135,7 @@ export function commandOf(stage: Stage, mode: string): string {
 
 /** Prefix of a command that reads its secrets into the environment; empty if the pipeline system does that. */
 export function fetching(fleet: Fleet, stage: Stage): readonly string[] {
-  const secrets = keptByService(fleet) ? [] : secretsOf(fleet, stage);
+  const secrets = pipelineStoresSecrets(fleet) ? [] : secretsOf(fleet, stage);
   if (secrets.length === 0) return [];
   return ["rendered/access/_secrets/run-with.sh", ...secrets.map(({ env, reference }) => `${env}=${reference}`), "--"];
 }

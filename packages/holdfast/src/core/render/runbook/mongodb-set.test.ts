@@ -9,7 +9,7 @@ import { runbookFamily } from "./index.ts";
 import {
   afterLossOf,
   drainedPriority,
-  giveVotes,
+  restoreVotes,
   lossesOf,
   mongoshCommand,
   setPriorities,
@@ -119,10 +119,12 @@ describe("what the runbook's commands do to a set", () => {
     const set = new FakeSet(hubs);
     set.run(takeVotes(seattle!.lost));
     set.states.set(SEATTLE_2, "RECOVERING");
-    expect(() => set.run(giveVotes(seattle!.lost))).toThrow(`${SEATTLE_2} is RECOVERING: wait until it is SECONDARY`);
+    expect(() => set.run(restoreVotes(seattle!.lost))).toThrow(
+      `${SEATTLE_2} is RECOVERING: wait until it is SECONDARY`,
+    );
     expect(set.votes()).toMatchObject({ [SEATTLE]: 1, [SEATTLE_2]: 0 });
     set.states.set(SEATTLE_2, "SECONDARY");
-    set.run(giveVotes(seattle!.lost));
+    set.run(restoreVotes(seattle!.lost));
     expect(set.config).toEqual(new FakeSet(hubs).config);
   });
 

@@ -132,7 +132,7 @@ export function takeVotesByForce(lost: readonly PlacedMember[]): readonly string
 }
 
 /** Restores votes only for members that have caught up. Otherwise a majority could include members without the data. */
-export function giveVotes(back: readonly PlacedMember[]): readonly string[] {
+export function restoreVotes(back: readonly PlacedMember[]): readonly string[] {
   const wanted = back
     .filter(({ votes }) => votes === 1)
     .map(({ host, priority, role }) => `"${host}": ${role === "arbiter" ? 0 : priority}`);

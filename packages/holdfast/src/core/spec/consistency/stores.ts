@@ -60,8 +60,8 @@ function* checkRoles({ owner, roles = {} }: PostgresqlStore, index: number): Ite
 
 function* checkGateway({ mongodbGateway }: PostgresqlStore, index: number, fleet: Fleet): Iterable<Contradiction> {
   const { components, packages } = fleet.application;
-  const namesakes = [...components, ...packages, ...fleet.stores].filter(({ name }) => name === mongodbGateway);
-  if (namesakes.length < 2) return;
+  const sameName = [...components, ...packages, ...fleet.stores].filter(({ name }) => name === mongodbGateway);
+  if (sameName.length < 2) return;
   yield {
     path: ["stores", index, "name"],
     message: `the store's MongoDB gateway needs the name ${mongodbGateway ?? ""}, which is already used`,

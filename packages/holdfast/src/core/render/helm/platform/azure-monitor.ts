@@ -1,7 +1,7 @@
 import { CONTROLLER_NAME, SYSTEM_NAMESPACE, controllerPorts } from "../../../cluster-objects/index.ts";
 import { scrubRules } from "../monitoring/scrub.ts";
 import type { ChartPin, PlatformChart, PlatformContext } from "./platform-chart.ts";
-import { pulledWith, repositoryAndTag } from "./platform-chart.ts";
+import { pullSecretValues, repositoryAndTag } from "./platform-chart.ts";
 
 /** Its key `connection-string` identifies the workspace's Application Insights and gives write access. */
 const CONNECTION_SECRET = "azure-monitor";
@@ -79,7 +79,7 @@ const COLLECTOR_PATH = "open-telemetry/opentelemetry-collector-releases/opentele
 
 function common({ fleet, image }: PlatformContext) {
   return {
-    ...pulledWith(fleet),
+    ...pullSecretValues(fleet),
     image: repositoryAndTag(image("collector")),
     command: { name: "otelcol-contrib" },
     extraEnvs: [

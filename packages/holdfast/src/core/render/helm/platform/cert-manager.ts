@@ -2,7 +2,7 @@ import type { CertificateSolver, Fleet, Member } from "../../../spec/index.ts";
 import { ingressAnnotations, ingressClass } from "../../kubernetes/index.ts";
 import { operatedStores } from "./database-operators.ts";
 import type { ChartPin, PlatformChart, PlatformContext } from "./platform-chart.ts";
-import { pulledWith, repositoryAndTag } from "./platform-chart.ts";
+import { pullSecretValues, repositoryAndTag } from "./platform-chart.ts";
 
 const jetstack = (name: string) => ({ host: "quay.io", path: `jetstack/cert-manager-${name}`, tag: "v1.21.2" });
 
@@ -27,7 +27,7 @@ export const certManager: PlatformChart = {
   what: "Requests and renews certificates; includes the ClusterIssuer of the fleet file",
   pinAt: (fleet, member) => (servesUsers(fleet, member) ? pin : undefined),
   values: ({ fleet, image }) => ({
-    ...(fleet.registry.pullSecret === undefined ? {} : { global: pulledWith(fleet) }),
+    ...(fleet.registry.pullSecret === undefined ? {} : { global: pullSecretValues(fleet) }),
     crds: { enabled: true, keep: true },
     replicaCount: 2,
     podDisruptionBudget: { enabled: true },

@@ -1,6 +1,6 @@
 import type { Fleet, Member, Store } from "../../../spec/index.ts";
 import type { PlatformChart } from "./platform-chart.ts";
-import { pulledWith, registryAndTag, repositoryAndTag } from "./platform-chart.ts";
+import { pullSecretValues, registryAndTag, repositoryAndTag } from "./platform-chart.ts";
 
 /**
  * Charts for stores that an operator runs, using the files in `databases/` instead of `kubernetes/`. CloudNativePG chart 0.28.2 is operator 1.29.1;
@@ -21,7 +21,11 @@ export const cloudnativePg: PlatformChart = {
           images: { operator: { host: "ghcr.io", path: "cloudnative-pg/cloudnative-pg", tag: "1.29.1" } },
         }
       : undefined,
-  values: ({ fleet, image }) => ({ ...pulledWith(fleet), image: repositoryAndTag(image("operator")), replicaCount: 2 }),
+  values: ({ fleet, image }) => ({
+    ...pullSecretValues(fleet),
+    image: repositoryAndTag(image("operator")),
+    replicaCount: 2,
+  }),
 };
 
 export const barmanCloud: PlatformChart = {
@@ -42,7 +46,7 @@ export const barmanCloud: PlatformChart = {
         }
       : undefined,
   values: ({ fleet, image }) => ({
-    ...pulledWith(fleet),
+    ...pullSecretValues(fleet),
     image: registryAndTag(image("plugin")),
     sidecarImage: registryAndTag(image("sidecar")),
   }),
@@ -63,7 +67,7 @@ export const perconaMongodb: PlatformChart = {
         }
       : undefined,
   values: ({ fleet, image }) => ({
-    ...pulledWith(fleet),
+    ...pullSecretValues(fleet),
     image: repositoryAndTag(image("operator")),
     watchNamespace: fleet.application.namespace,
     disableTelemetry: true,

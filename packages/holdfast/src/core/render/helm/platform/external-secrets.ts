@@ -1,5 +1,5 @@
 import type { PlatformChart } from "./platform-chart.ts";
-import { pulledWith, repositoryAndTag } from "./platform-chart.ts";
+import { pullSecretValues, repositoryAndTag } from "./platform-chart.ts";
 
 /**
  * Reads secrets from a vault when needed (R120, R123). Not used on a Hub with its own Key Vault, because no documentation confirms that this works:
@@ -23,7 +23,7 @@ export const externalSecrets: PlatformChart = {
         },
   values: ({ fleet, image }) => {
     const source = repositoryAndTag(image("controller"));
-    const secrets = pulledWith(fleet);
+    const secrets = pullSecretValues(fleet);
     return {
       ...secrets,
       image: source,

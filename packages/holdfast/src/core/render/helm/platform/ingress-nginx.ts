@@ -1,7 +1,7 @@
 import { annotationsOf, ingressAddresses } from "./ingress-addresses.ts";
 import { needsIngress } from "./ingress-controllers.ts";
 import type { PlatformChart, PlatformContext } from "./platform-chart.ts";
-import { pulledWith } from "./platform-chart.ts";
+import { pullSecretValues } from "./platform-chart.ts";
 
 /**
  * The community's controller, for existing installations (R14, R34). Retired in March 2026 with chart 4.15.1, without further fixes. It has
@@ -26,7 +26,7 @@ export const ingressNginx: PlatformChart = {
         }
       : undefined,
   values: (context) => ({
-    ...pulledWith(context.fleet),
+    ...pullSecretValues(context.fleet),
     controller: {
       image: imageOf(context, "controller"),
       admissionWebhooks: { patch: { image: imageOf(context, "certgen") } },

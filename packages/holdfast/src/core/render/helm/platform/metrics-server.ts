@@ -1,5 +1,5 @@
 import type { PlatformChart } from "./platform-chart.ts";
-import { pulledWith, repositoryAndTag } from "./platform-chart.ts";
+import { pullSecretValues, repositoryAndTag } from "./platform-chart.ts";
 
 /** Provides metrics for autoscaling (R51). AKS Engine includes it in each cluster. */
 export const metricsServer: PlatformChart = {
@@ -19,7 +19,7 @@ export const metricsServer: PlatformChart = {
           images: { server: { host: "registry.k8s.io", path: "metrics-server/metrics-server", tag: "v0.8.0" } },
         },
   values: ({ fleet, image }) => ({
-    ...pulledWith(fleet),
+    ...pullSecretValues(fleet),
     image: repositoryAndTag(image("server")),
     replicas: 2,
     podDisruptionBudget: { enabled: true, maxUnavailable: 1 },

@@ -46,7 +46,7 @@ export function pullSecretNames({ registry }: Fleet): readonly { readonly name: 
 }
 
 /** `{ imagePullSecrets: [...] }`, with the chart's key for it; empty without a pull secret. */
-export function pulledWith(fleet: Fleet, key = "imagePullSecrets"): Readonly<Record<string, unknown>> {
+export function pullSecretValues(fleet: Fleet, key = "imagePullSecrets"): Readonly<Record<string, unknown>> {
   return fleet.registry.pullSecret === undefined ? {} : { [key]: pullSecretNames(fleet) };
 }
 

@@ -21,7 +21,7 @@ export function operatedStores({ stores }: Fleet): string {
 }
 
 /** True if a new store can't start in the order of the sites, because it needs a later one. */
-export function waitsForLater(fleet: Fleet, { site, after }: OperatedStore): boolean {
+export function dependsOnLaterSite(fleet: Fleet, { site, after }: OperatedStore): boolean {
   const order = deployOrder(fleet).map(({ name }) => name);
   return after.some((other) => order.indexOf(other) > order.indexOf(site));
 }
@@ -42,7 +42,7 @@ export function databasesScript(fleet: Fleet, member: Member): string | undefine
     ),
     FIRST_SITES: stores.map(({ begins }) => begins),
     RECOVERY_HINTS: stores.map(movedTo),
-    WAITS_FOR: stores.map((each) => (waitsForLater(fleet, each) ? each.after.join(", ") : "")),
+    WAITS_FOR: stores.map((each) => (dependsOnLaterSite(fleet, each) ? each.after.join(", ") : "")),
     LEADER_FIELDS: stores.map(({ leader }) => leader?.field ?? ""),
     LEADER_DEFAULTS: stores.map(({ store }) => (store.engine === "mongodb" ? "false" : "")),
     LEADERS: stores.map(({ leader }) => leader?.value ?? ""),

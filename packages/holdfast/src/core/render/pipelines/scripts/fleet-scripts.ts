@@ -12,7 +12,7 @@ import installHoldfast from "./install-holdfast.sh" with { type: "text" };
 export const checkScript = shellScript(check, {}, { "install-holdfast": installHoldfast });
 
 /** Azure Pipelines has no lock for a whole run, so a newer run stops with an explanation. */
-export const aloneScript = shellScript(alone, {}, { given });
+export const singleRunScript = shellScript(alone, {}, { given });
 
 /** The vault must be created before the first run, because the pipeline reads its own logins there. */
 export function pipelineTemplates(fleet: Fleet): readonly NamedTemplate[] {

@@ -106,7 +106,7 @@ function archive(facts: Facts, backup: Backup, store: MongodbStore): readonly Bl
 }
 
 /** Warns about sites that hold both the data and its backups, and would lose both at once. */
-export function keptBeside({ backups: plans, stores }: Fleet): readonly string[] {
+export function colocatedBackupWarnings({ backups: plans, stores }: Fleet): readonly string[] {
   return plans.flatMap(({ store: name, targets, external }) => {
     const store = stores.find((each) => each.name === name);
     if (store === undefined) return [];

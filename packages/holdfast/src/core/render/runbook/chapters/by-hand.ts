@@ -7,9 +7,9 @@ import type { Step } from "../blocks.ts";
 import type { Facts } from "../facts.ts";
 
 /** Instructions without a pipeline: create the clusters one by one, then deploy everything with one command. */
-export function standUpByHand(facts: Facts): readonly Step[] {
+export function manualSetupSteps(facts: Facts): readonly Step[] {
   return [
-    ...membersOf(facts.fleet).flatMap((member) => standUpAt(facts, member)),
+    ...membersOf(facts.fleet).flatMap((member) => setupStepsAt(facts, member)),
     step(
       "Make sure that all clusters exist, and that your kubeconfig has a context for each, named after its site. This command creates Secrets and logins, deploys to all sites, and waits until they are healthy.",
       applyCommand(),
@@ -17,7 +17,7 @@ export function standUpByHand(facts: Facts): readonly Step[] {
   ];
 }
 
-function standUpAt({ fleet, hubs }: Facts, member: Member): readonly Step[] {
+function setupStepsAt({ fleet, hubs }: Facts, member: Member): readonly Step[] {
   const { name } = member;
   const scripts = [
     ...(platformSecrets(fleet, member).length === 0 ? [] : [`rendered/access/${name}/fill-platform-secrets.sh`]),

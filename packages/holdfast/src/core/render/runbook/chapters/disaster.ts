@@ -4,8 +4,14 @@ import { chapter, code, list, section, step, steps, table, text } from "../block
 import type { Block } from "../blocks.ts";
 import { joined, runCommand, shown, verdictMs } from "../facts.ts";
 import type { Facts } from "../facts.ts";
-import { electionRow, lookAtSets, primariesElsewhere, votesBack, votesByHand } from "./mongodb.ts";
-import { besides, keptBeside } from "./backups.ts";
+import {
+  electionRow,
+  replicaSetStatusSteps,
+  primariesElsewhere,
+  restoreVotesSteps,
+  manualVoteRemoval,
+} from "./mongodb.ts";
+import { besides, colocatedBackupWarnings } from "./backups.ts";
 import { applyCommand } from "./by-hand.ts";
 
 export function planned(facts: Facts): readonly Block[] {
@@ -95,7 +101,7 @@ export function lost(facts: Facts): readonly Block[] {
         `Check the status from any remaining site. It shows which sites respond and which sites they can reach${postgresql.length > 0 ? `, and the primary and in-sync standbys of ${joined(postgresql.map(({ name }) => name))}. If no standby is in sync, another failure stops writes or loses data` : ""}.`,
         "holdfast status holdfast.yaml",
       ),
-      ...lookAtSets(facts),
+      ...replicaSetStatusSteps(facts),
       `Postpone upgrades, reboots and deployments at the other sites unless they are urgent.${facts.hasPipeline ? " Don't approve any pipeline stages." : ""}`,
       "Notify the people listed under **Contacts**. Find out whether the cause is the site, its network, or a shared service.",
       ...(hubs.length > 0
@@ -112,7 +118,7 @@ export function lost(facts: Facts): readonly Block[] {
           ),
         ]
       : []),
-    ...votesByHand(facts),
+    ...manualVoteRemoval(facts),
     ...manualFailover(facts),
   ];
 }
@@ -150,7 +156,7 @@ export function back(facts: Facts): readonly Block[] {
       ),
       ...mongodb.flatMap((store) => [
         `${store.name}: its members catch up from the others. If one was down for longer than the oplog covers, it copies all data again.`,
-        ...votesBack(facts, store),
+        ...restoreVotesSteps(facts, store),
       ]),
       "Users return automatically when the site's health checks have succeeded for long enough.",
       ...postgresql
@@ -224,7 +230,7 @@ export function restore({ fleet }: Facts): readonly Block[] {
               ...scaled(({ replicas }) => (replicas.kind === "fixed" ? replicas.count : replicas.min)),
             ),
           ),
-          list("Test restores regularly, as scheduled in the fleet file.", ...keptBeside(fleet)),
+          list("Test restores regularly, as scheduled in the fleet file.", ...colocatedBackupWarnings(fleet)),
         ]),
   ];
 }

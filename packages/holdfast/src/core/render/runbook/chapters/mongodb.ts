@@ -7,7 +7,7 @@ import type { Facts } from "../facts.ts";
 import {
   STATES,
   drainedPriority,
-  giveVotes,
+  restoreVotes,
   lossesOf,
   mongoshCommand,
   setPriorities,
@@ -83,7 +83,7 @@ export function electionRow({ fleet }: Facts, store: MongodbStore): readonly str
 }
 
 /** `holdfast status` covers only PostgreSQL stores, so MongoDB sets are queried directly. */
-export function lookAtSets({ fleet, mongodb }: Facts): readonly Step[] {
+export function replicaSetStatusSteps({ fleet, mongodb }: Facts): readonly Step[] {
   return mongodb.map((store) => {
     const members = placedMongodbMembers(fleet, store).filter(({ role }) => role === "data");
     return step(
@@ -94,7 +94,7 @@ export function lookAtSets({ fleet, mongodb }: Facts): readonly Step[] {
 }
 
 /** Returns the failures after which writes need manual action, with the instructions. */
-export function votesByHand(facts: Facts): readonly Block[] {
+export function manualVoteRemoval(facts: Facts): readonly Block[] {
   const sections = facts.mongodb.flatMap((store) =>
     lossesOf(facts.fleet, store)
       .filter(({ kind }) => kind !== "writes")
@@ -153,14 +153,14 @@ function untilBack({ name }: MongodbStore): string {
 }
 
 /** Restores votes manually, as a deployment's Job would. */
-export function votesBack(facts: Facts, store: MongodbStore): readonly Step[] {
+export function restoreVotesSteps(facts: Facts, store: MongodbStore): readonly Step[] {
   const { fleet } = facts;
   return lossesOf(fleet, store)
     .filter(({ kind, left }) => kind !== "writes" && left.length > 0)
     .map(({ site, lost, left }) =>
       step(
         `${store.name}: if you removed the votes of its members at ${site}, restore them when these members have caught up. The next deployment also does this when all members are healthy. To do it now:`,
-        mongoshCommand(fleet, store, { members: left }, ...giveVotes(lost)),
+        mongoshCommand(fleet, store, { members: left }, ...restoreVotes(lost)),
       ),
     );
 }

@@ -143,7 +143,7 @@ export function decisions(facts: Facts): readonly Block[] {
         [
           "Writes fail, but the sites are up",
           "there is no majority of votes, or no standby was in sync",
-          whoIsMissing(facts),
+          quorumLossAction(facts),
         ],
         [
           "Everything is down",
@@ -157,11 +157,11 @@ export function decisions(facts: Facts): readonly Block[] {
         ],
       ],
     ),
-    ...(hasPipeline ? [whichAgents(fleet)] : []),
+    ...(hasPipeline ? [agentsTable(fleet)] : []),
   ];
 }
 
-function whoIsMissing({ postgresql, mongodb }: Facts): string {
+function quorumLossAction({ postgresql, mongodb }: Facts): string {
   return [
     ...(postgresql.length === 0
       ? []
@@ -174,7 +174,7 @@ function whoIsMissing({ postgresql, mongodb }: Facts): string {
   ].join(". ");
 }
 
-function whichAgents(fleet: Fleet): Block {
+function agentsTable(fleet: Fleet): Block {
   return table(
     ["site", "Hub's management endpoints on the Internet", "Kubernetes API on the Internet", "pipeline agents"],
     membersOf(fleet).map(({ name, platform, network: { internet } }) => {

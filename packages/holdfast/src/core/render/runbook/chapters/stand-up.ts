@@ -6,7 +6,7 @@ import { chapter, step, steps, text } from "../blocks.ts";
 import type { Block, Step } from "../blocks.ts";
 import { joined, runCommand } from "../facts.ts";
 import type { Facts } from "../facts.ts";
-import { standUpByHand } from "./by-hand.ts";
+import { manualSetupSteps } from "./by-hand.ts";
 
 export function standUp(facts: Facts): readonly Block[] {
   const { fleet, hubs, hasPipeline } = facts;
@@ -61,7 +61,7 @@ export function standUp(facts: Facts): readonly Block[] {
               runCommand(facts, "first-deploy", "all"),
             ),
           ]
-        : standUpByHand(facts)),
+        : manualSetupSteps(facts)),
       ...inAzure.map((name) => `${name}: deploy phase 2 of its VPN, now that the other gateways have addresses.`),
       delegation(facts),
       step("Check the result.", "holdfast status holdfast.yaml"),

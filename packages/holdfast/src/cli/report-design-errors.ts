@@ -9,7 +9,7 @@ import type { Terminal } from "./terminal.ts";
  * Prints the errors of the design and returns true if there are any. `render` and `apply` refuse such a file, because the deployment would fail
  * half-way. `consequence` says what was not done, and how to override it.
  */
-export function refuseUnsound(
+export function reportDesignErrors(
   parsed: ParsedFleet,
   { format, consequence }: { readonly format: "text" | "json"; readonly consequence: string },
   terminal: Terminal,

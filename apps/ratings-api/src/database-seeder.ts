@@ -6,7 +6,7 @@ import { DatabaseUnavailable, type RatingsRepository } from "./repository/contra
  * Sets up the database in the background, so that an instance can serve reads while there is no primary. Retries until it succeeds, at least
  * `pauseMs` apart. Can be started again if the tables are missing later.
  */
-export class FirstFilling {
+export class DatabaseSeeder {
   readonly #repository: RatingsRepository;
   readonly #log: Logger;
   readonly #pauseMs: number;

@@ -1,6 +1,6 @@
 import { pino } from "pino";
 import { expect, it } from "vitest";
-import { FirstFilling } from "./first-filling.ts";
+import { DatabaseSeeder } from "./database-seeder.ts";
 import { DatabaseUnavailable } from "./repository/contract.ts";
 import { MemoryRepository } from "./testing/memory-repository.ts";
 
@@ -10,20 +10,20 @@ const away = new DatabaseUnavailable("the database can't be reached", { code: "E
 it("goes on trying until there is a database, and can be asked again", async () => {
   const repository = new MemoryRepository();
   repository.readProblem = away;
-  const filling = new FirstFilling(repository, log, 5);
-  const filled = filling.start();
-  expect(filling.start()).toBe(filled);
+  const seeder = new DatabaseSeeder(repository, log, 5);
+  const filled = seeder.start();
+  expect(seeder.start()).toBe(filled);
   repository.readProblem = undefined;
   await filled;
   expect(await repository.items()).toHaveLength(4);
-  await filling.start();
+  await seeder.start();
 });
 
 it("ends when it is stopped", async () => {
   const repository = new MemoryRepository();
   repository.readProblem = away;
-  const filling = new FirstFilling(repository, log, 60_000);
-  const filled = filling.start();
-  filling.stop();
+  const seeder = new DatabaseSeeder(repository, log, 60_000);
+  const filled = seeder.start();
+  seeder.stop();
   await filled;
 });

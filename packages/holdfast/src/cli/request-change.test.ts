@@ -1,21 +1,21 @@
 import { fileURLToPath } from "node:url";
 import { beforeEach, describe, expect, it } from "vitest";
 import { requestConfigMap } from "../api-contract/index.ts";
-import { askForChange } from "./ask-for-change.ts";
-import type { Wish } from "./ask-for-change.ts";
+import { requestChange } from "./request-change.ts";
+import type { ChangeRequest } from "./request-change.ts";
 import { recordedReason } from "./change-options.ts";
 import { printChange } from "./print-change.ts";
 import { capture, runCaptured } from "./testing/run-captured.ts";
 import { SimulatedPlaces } from "./testing/simulated-places.ts";
 
-const wish: Wish = {
+const wish: ChangeRequest = {
   store: "ratings-db",
   kind: "switchover",
   to: "portland",
   reason: "maintenance",
   timeoutMs: 60_000,
 };
-const failover: Wish = { ...wish, kind: "failover", reason: "seattle burned" };
+const failover: ChangeRequest = { ...wish, kind: "failover", reason: "seattle burned" };
 const leads = { primary: "seattle", term: 5, phase: "serving", role: "primary", syncStandbys: ["portland"] } as const;
 const accepted = {
   state: "accepted",
@@ -32,9 +32,9 @@ beforeEach(async () => {
 });
 
 /** What a person sees, with times taken out. */
-async function ask(asked: Wish, format: "text" | "json" = "text"): Promise<string> {
+async function ask(asked: ChangeRequest, format: "text" | "json" = "text"): Promise<string> {
   const { exitCode, out, err } = await capture(async (terminal) => {
-    const report = await askForChange(places, asked, (line) => terminal.err(`  ${line}\n`));
+    const report = await requestChange(places, asked, (line) => terminal.err(`  ${line}\n`));
     printChange(report, format, terminal);
   });
   return `exit code ${exitCode}\n${err}${out.replace(/\d+\.\d s\./, "… s.")}`;

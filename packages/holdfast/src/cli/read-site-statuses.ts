@@ -39,11 +39,11 @@ export interface SiteAnswer {
 export const ANSWER_MS = 2000;
 
 /** Reads the status of all sites concurrently. */
-export function askSites(places: readonly Place[]): Promise<readonly SiteAnswer[]> {
-  return Promise.all(places.map(askSite));
+export function readSiteStatuses(places: readonly Place[]): Promise<readonly SiteAnswer[]> {
+  return Promise.all(places.map(readSiteStatus));
 }
 
-export async function askSite(place: Place): Promise<SiteAnswer> {
+export async function readSiteStatus(place: Place): Promise<SiteAnswer> {
   try {
     return await withCluster(place, async (cluster, signal) => {
       const [object, { clock }] = await Promise.all([
@@ -78,22 +78,22 @@ export async function withCluster<T>(
   return ask(await place.connect(ANSWER_MS), AbortSignal.timeout(ANSWER_MS));
 }
 
-export function describeError(error: unknown, patienceMs = ANSWER_MS): string {
-  if (error instanceof Error && error.name === "TimeoutError") return `no response within ${patienceMs / 1000} s`;
+export function describeError(error: unknown, timeoutMs = ANSWER_MS): string {
+  if (error instanceof Error && error.name === "TimeoutError") return `no response within ${timeoutMs / 1000} s`;
   if (error instanceof HoldfastError) return error.problems[0].message;
   return error instanceof Error ? error.message : String(error);
 }
 
-export function lostSite(site: SiteName, error: unknown, patienceMs = ANSWER_MS): LostSite {
+export function lostSite(site: SiteName, error: unknown, timeoutMs = ANSWER_MS): LostSite {
   const isRefused = error instanceof ClusterError && error.code === "refused";
   // HoldfastError is only thrown here when the cluster runs another fleet or site.
   const isForeign = error instanceof HoldfastError;
   const state = isForeign ? "foreign" : isRefused ? "refused" : "unreachable";
-  return { site, state, reason: describeError(error, patienceMs) };
+  return { site, state, reason: describeError(error, timeoutMs) };
 }
 
 /** Creates the error for a command that got no response from any site. */
-export function noneResponds(lost: readonly LostSite[]): HoldfastError {
+export function noSiteRespondsError(lost: readonly LostSite[]): HoldfastError {
   const reasons = lost.map(({ site, reason }) => `${site}: ${reason}`).join("; ");
   const has = (state: LostSite["state"]) => lost.some((each) => each.state === state);
   if (has("not-deployed")) {

@@ -12,11 +12,14 @@ import { HoldfastError } from "../base/index.ts";
 import type { PostgresqlStore } from "../core/spec/index.ts";
 import { ClusterError } from "../ports/index.ts";
 import type { KubernetesObject } from "../ports/index.ts";
-import { askSite, askSites, lostSite, noneResponds, withCluster } from "./ask-sites.ts";
-import type { LostSite, SiteAnswer } from "./ask-sites.ts";
+import { readSiteStatus, readSiteStatuses, lostSite, noSiteRespondsError, withCluster } from "./read-site-statuses.ts";
+import type { LostSite, SiteAnswer } from "./read-site-statuses.ts";
 import type { FleetPlaces, Place } from "./site-clusters.ts";
 
-export interface Wish extends Pick<StoreRequest, "kind" | "to" | "reason" | "acceptDataLoss" | "beyondRpo" | "force"> {
+export interface ChangeRequest extends Pick<
+  StoreRequest,
+  "kind" | "to" | "reason" | "acceptDataLoss" | "beyondRpo" | "force"
+> {
   readonly store: string;
   readonly timeoutMs: number;
 }
@@ -36,18 +39,18 @@ export interface ChangeReport {
   readonly tookMs?: number;
 }
 
-const LOOK_MS = 100;
+const POLL_MS = 100;
 /** Time to wait for the promotion, which starts after the change is recorded in the register. */
 const PROMOTION_MS = 10_000;
 
-/** Sends a request to a site that responds, and follows it until it ends. `tell` prints a progress line. */
-export async function askForChange(
+/** Sends a request to a site that responds, and follows it until it ends. `logProgress` prints a progress line. */
+export async function requestChange(
   { fleet, places }: FleetPlaces,
-  wish: Wish,
-  tell: (line: string) => void,
+  requested: ChangeRequest,
+  logProgress: (line: string) => void,
 ): Promise<ChangeReport> {
-  const { kind, to, reason, acceptDataLoss, beyondRpo, force, timeoutMs } = wish;
-  const store = storeAt(fleet.stores, wish.store, to);
+  const { kind, to, reason, acceptDataLoss, beyondRpo, force, timeoutMs } = requested;
+  const store = storeAt(fleet.stores, requested.store, to);
   const request: StoreRequest = {
     id: randomUUID(),
     kind,
@@ -61,13 +64,13 @@ export async function askForChange(
   const deadline = performance.now() + timeoutMs;
   const members = places.filter(({ name }) => store.sites.includes(name));
   const asked = await put(request, store.name, members);
-  tell(`sent to ${asked.name}: ${kind} of ${store.name} to ${to}`);
-  const said = { store: store.name, kind, to, request: request.id, asked: asked.name };
-  const run: Run = { request, store: store.name, asked, members, deadline, tell };
+  logProgress(`sent to ${asked.name}: ${kind} of ${store.name} to ${to}`);
+  const common = { store: store.name, kind, to, request: request.id, asked: asked.name };
+  const run: Run = { request, store: store.name, asked, members, deadline, logProgress };
   const { acceptedAt, ...end } = await follow(run);
-  if (end.state !== "done" || acceptedAt === undefined) return { ...said, ...end };
+  if (end.state !== "done" || acceptedAt === undefined) return { ...common, ...end };
   const tookMs = await untilWritable({ to, store: store.name, members }, acceptedAt, PROMOTION_MS);
-  return { ...said, ...end, ...(tookMs !== undefined && { tookMs }) };
+  return { ...common, ...end, ...(tookMs !== undefined && { tookMs }) };
 }
 
 /** Returns the PostgreSQL store of that name if it has a server at that site; otherwise throws. */
@@ -99,15 +102,17 @@ function siteUnknown({ name, sites }: PostgresqlStore, to: string): HoldfastErro
  */
 async function put(request: StoreRequest, store: string, members: readonly Place[]): Promise<Place> {
   const { kind, to } = request;
-  const answers = await askSites(kind === "failover" ? members.filter(({ name }) => name === to) : members);
+  const answers = await readSiteStatuses(kind === "failover" ? members.filter(({ name }) => name === to) : members);
   const primary = newestReport(reportsOf(store, answers))?.store.primary;
   const weight = ({ name }: Place) => (name === primary ? 0 : name === to ? 1 : 2);
-  const living = answers.flatMap(({ place, status }) => (status ? [place] : [])).sort((a, b) => weight(a) - weight(b));
+  const responding = answers
+    .flatMap(({ place, status }) => (status ? [place] : []))
+    .sort((a, b) => weight(a) - weight(b));
   const failed: LostSite[] = answers.flatMap(({ lost }) => lost ?? []);
   const labels = { [REQUEST_LABEL]: store, "app.kubernetes.io/managed-by": "holdfast" };
   const data = { [requestKeys.request]: JSON.stringify(request) };
   const manifest = { apiVersion: "v1", kind: "ConfigMap", metadata: { ...requestConfigMap(store), labels }, data };
-  for (const place of living) {
+  for (const place of responding) {
     try {
       await withCluster(place, (cluster, signal) => cluster.apply(manifest, signal));
       return place;
@@ -115,7 +120,7 @@ async function put(request: StoreRequest, store: string, members: readonly Place
       failed.push(lostSite(place.name, error));
     }
   }
-  throw noneResponds(failed);
+  throw noSiteRespondsError(failed);
 }
 
 interface Run {
@@ -124,44 +129,44 @@ interface Run {
   readonly asked: Place;
   readonly members: readonly Place[];
   readonly deadline: number;
-  readonly tell: (line: string) => void;
+  readonly logProgress: (line: string) => void;
 }
 
 type End = Pick<ChangeReport, "state" | "message" | "loss"> & { readonly acceptedAt?: number };
 
 async function follow(run: Run): Promise<End> {
-  const { request, asked, deadline, tell } = run;
+  const { request, asked, deadline, logProgress } = run;
   let acceptedAt: number | undefined;
-  let told: StoreAnswer["state"] | undefined;
+  let reportedState: StoreAnswer["state"] | undefined;
   const end = (state: End["state"], message: string): End => ({
     state,
     message,
     ...(acceptedAt !== undefined && { acceptedAt }),
   });
   for (;;) {
-    const looked = await look(run);
-    if (looked.kind === "replaced") return end("failed", "another request replaced this one: check `holdfast status`");
-    const answer = looked.kind === "read" ? looked.answer : undefined;
-    if (answer && answer.state !== told) {
+    const polled = await poll(run);
+    if (polled.kind === "replaced") return end("failed", "another request replaced this one: check `holdfast status`");
+    const answer = polled.kind === "read" ? polled.answer : undefined;
+    if (answer && answer.state !== reportedState) {
       const { state, message, loss } = answer;
       if (state !== "waiting" && state !== "accepted") return { ...end(state, message), ...(loss && { loss }) };
       if (state === "accepted") acceptedAt = performance.now();
-      told = state;
-      tell(message);
+      reportedState = state;
+      logProgress(message);
     }
     // The site that accepted the request may fail meanwhile, so poll the others, too. Each has a copy of the register.
-    if (looked.kind === "silent" && (await isDoneElsewhere(run)))
+    if (polled.kind === "silent" && (await isDoneAtOtherSite(run)))
       return end("done", `${request.to} is primary, but ${asked.name} no longer responds`);
-    if (performance.now() >= deadline) return late(run, looked, end);
-    await sleep(LOOK_MS);
+    if (performance.now() >= deadline) return late(run, polled, end);
+    await sleep(POLL_MS);
   }
 }
 
-type Look =
+type Poll =
   | { readonly kind: "read"; readonly object: KubernetesObject; readonly answer?: StoreAnswer }
   | { readonly kind: "replaced" | "silent" };
 
-async function look({ request, store, asked }: Run): Promise<Look> {
+async function poll({ request, store, asked }: Run): Promise<Poll> {
   try {
     const reference = { apiVersion: "v1", kind: "ConfigMap", ...requestConfigMap(store) };
     const object = await withCluster(asked, (cluster, signal) => cluster.get(reference, signal));
@@ -174,24 +179,24 @@ async function look({ request, store, asked }: Run): Promise<Look> {
   }
 }
 
-async function isDoneElsewhere({ request, store, members }: Run): Promise<boolean> {
-  const newest = newestReport(reportsOf(store, await askSites(members)))?.store;
+async function isDoneAtOtherSite({ request, store, members }: Run): Promise<boolean> {
+  const newest = newestReport(reportsOf(store, await readSiteStatuses(members)))?.store;
   return newest?.change?.request === request.id && newest.primary === request.to && newest.phase === "serving";
 }
 
 /** Withdraws a request that no controller accepted in time, so that it doesn't take effect later. */
-async function late(run: Run, looked: Look, end: (state: End["state"], message: string) => End): Promise<End> {
+async function late(run: Run, polled: Poll, end: (state: End["state"], message: string) => End): Promise<End> {
   const { request, asked } = run;
   const after = "check the result with `holdfast status`";
-  if (looked.kind !== "read") return end("failed", `${asked.name} no longer responds: ${after}`);
-  if (looked.answer?.state === "accepted")
+  if (polled.kind !== "read") return end("failed", `${asked.name} no longer responds: ${after}`);
+  if (polled.answer?.state === "accepted")
     return end("failed", `accepted, but still running when the timeout expired: ${after}`);
   const message = "withdrawn: the controller did not accept it before the timeout";
   const answer: StoreAnswer = { id: request.id, state: "refused", message, at: new Date().toISOString() };
-  const data = { ...(looked.object["data"] as object), [requestKeys.answer]: JSON.stringify(answer) };
+  const data = { ...(polled.object["data"] as object), [requestKeys.answer]: JSON.stringify(answer) };
   try {
     // Sends the object's version, so that a request that was just accepted isn't withdrawn.
-    await withCluster(asked, (cluster, signal) => cluster.replace({ ...looked.object, data }, signal));
+    await withCluster(asked, (cluster, signal) => cluster.replace({ ...polled.object, data }, signal));
     return end(
       "failed",
       `the controller of ${asked.name} did not accept the request before the timeout, so it was withdrawn`,
@@ -223,11 +228,11 @@ export async function untilWritable(
   const place = members.find(({ name }) => name === to);
   const deadline = performance.now() + timeoutMs;
   while (place && performance.now() < deadline) {
-    const { status } = await askSite(place);
-    const said = status?.stores.find(({ name }) => name === store);
-    if (said?.role === "primary" && (term === undefined || said.term === term))
+    const { status } = await readSiteStatus(place);
+    const reported = status?.stores.find(({ name }) => name === store);
+    if (reported?.role === "primary" && (term === undefined || reported.term === term))
       return Math.round(performance.now() - since);
-    await sleep(LOOK_MS);
+    await sleep(POLL_MS);
   }
   return undefined;
 }
