@@ -248,7 +248,7 @@ describe("holdfast apply", { timeout: EXISTING === undefined ? 300_000 : 900_000
 
   it("refuses a second command while the first one runs, and names who runs it", async () => {
     writeFleet(greeting("good morning"));
-    const first = await applyUntil(1, "--soak", "15s");
+    const first = await applyUntil(1, "--soak", "5s");
     const second = await apply();
     expect(second).toMatchObject({
       exitCode: 2,
@@ -262,7 +262,7 @@ describe("holdfast apply", { timeout: EXISTING === undefined ? 300_000 : 900_000
     const image = EXISTING === undefined ? "holdfast.example/broken:0.2.0" : `${WEB_IMAGE}-missing`;
     writeFleet(greeting("good morning"), [WEB_IMAGE, image]);
     // Kubernetes retries for a while before an image counts as missing.
-    const failed = await apply("--timeout", EXISTING === undefined ? "30s" : "2m");
+    const failed = await apply("--timeout", EXISTING === undefined ? "15s" : "2m");
     expect(failed, failed.stderr).toMatchObject({ exitCode: 1 });
     expect(failed.stderr).toContain(EXISTING === undefined ? "cannot connect: postgresql://app:***@db" : image);
     expect(failed.stdout).toMatch(/did not become healthy; rolled back to revision \d+/);

@@ -2,9 +2,10 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
-import { fileAt, filesBelow, packLayer } from "../../../packages/holdfast/src/container-images/layer.ts";
+import { gzipSync } from "node:zlib";
+import { archiveOf, fileAt, filesBelow } from "../../../packages/holdfast/src/container-images/layer.ts";
 import type { LayerFile } from "../../../packages/holdfast/src/container-images/layer.ts";
-import { jsonContent, mediaTypes } from "../../../packages/holdfast/src/container-images/oci.ts";
+import { contentOf, digestOf, jsonContent, mediaTypes } from "../../../packages/holdfast/src/container-images/oci.ts";
 import type { ImageConfig, ImageManifest } from "../../../packages/holdfast/src/container-images/oci.ts";
 import { saveImages } from "../../../packages/holdfast/src/container-images/save-images.ts";
 
@@ -35,11 +36,13 @@ async function makeBase(file: string, parts: readonly LayerFile[]): Promise<void
     { path: "etc/passwd", content: Buffer.from("nobody:x:65534:65534::/:/bin/sh\n") },
     { path: "tmp", folder: { mode: 0o1777 } },
   ];
-  const { content, diffId } = await packLayer(files);
+  const tar = await archiveOf(files);
+  // Faster than `packLayer`, and a base image needn't be reproducible.
+  const content = contentOf(mediaTypes.gzipLayer, gzipSync(tar, { level: 1 }));
   const config: ImageConfig = {
     ...platform,
     config: { Env: [`PATH=/usr/local/bin:/usr/bin:/bin:/${POSTGRESQL}/native/bin`] },
-    rootfs: { type: "layers", diff_ids: [diffId] },
+    rootfs: { type: "layers", diff_ids: [digestOf(tar)] },
   };
   const described = jsonContent(mediaTypes.config, config);
   const manifest: ImageManifest = {

@@ -23,6 +23,11 @@ export interface Layer {
  * processor and version. Level 1 is 4 % larger but takes a third of the time.
  */
 export async function packLayer(files: readonly LayerFile[]): Promise<Layer> {
+  const tar = await archiveOf(files);
+  return { content: contentOf(mediaTypes.gzipLayer, gzipSync(tar, { level: 1, mtime: 0 })), diffId: digestOf(tar) };
+}
+
+export function archiveOf(files: readonly LayerFile[]): Promise<Buffer> {
   const archive = pack();
   const bytes = buffer(archive);
   const given = new Map(files.map((file) => [file.path, file]));
@@ -35,8 +40,7 @@ export async function packLayer(files: readonly LayerFile[]): Promise<Layer> {
     else archive.entry({ ...owned, mode: file.executable === true ? 0o755 : 0o644 }, Buffer.from(file.content));
   }
   archive.finalize();
-  const tar = await bytes;
-  return { content: contentOf(mediaTypes.gzipLayer, gzipSync(tar, { level: 1, mtime: 0 })), diffId: digestOf(tar) };
+  return bytes;
 }
 
 /** Lists the files below a folder. Skips symbolic links: npm packages have none, so they are specific to this machine. */
