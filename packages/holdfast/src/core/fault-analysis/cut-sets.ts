@@ -50,7 +50,7 @@ function cutsOfAny(members: readonly (readonly CutSet[])[], order: number): read
   let cuts: readonly CutSet[] = [[]];
   for (const member of members) {
     if (cuts.length === 0) return [];
-    const keys = new Set(member.map(keyOf));
+    const keys = new Set(member.map((cut) => keyOf(cut)));
     cuts = minimal(
       cuts.flatMap((cut) => {
         // This set already makes the member fail, so a larger one wouldn't be minimal.
@@ -70,13 +70,20 @@ function cutsOfAny(members: readonly (readonly CutSet[])[], order: number): read
 function cutsOfVote(members: readonly (readonly CutSet[])[], kills: number, order: number): readonly CutSet[] {
   const found: CutSet[] = [];
   const shared = sharedParts(members);
+  const divided = members.map((cuts) =>
+    cuts.map((cut) => ({
+      own: cut.filter((component) => !shared.has(component)),
+      others: cut.filter((component) => shared.has(component)),
+    })),
+  );
   for (const common of combinations(shared, order)) {
     const left: CutSet[][] = [];
     let failed = 0;
-    for (const cuts of members) {
-      const rests = cuts.map((cut) => withoutShared(cut, common, shared));
-      if (rests.some((rest) => rest?.length === 0)) failed += 1;
-      else left.push(rests.filter((rest) => rest !== undefined && common.length + rest.length <= order) as CutSet[]);
+    for (const cuts of divided) {
+      // What each cut set needs in addition to `common`, unless it needs other shared components.
+      const rests = cuts.filter(({ others }) => includes(common, others)).map(({ own }) => own);
+      if (rests.some((rest) => rest.length === 0)) failed += 1;
+      else left.push(rests.filter((rest) => common.length + rest.length <= order));
     }
     choose(left, kills - failed, order - common.length, 0, common, found);
   }
@@ -126,13 +133,11 @@ function sharedParts(members: readonly (readonly CutSet[])[]): ReadonlyMap<numbe
   return shared;
 }
 
-/** Returns what a cut set needs in addition to `common`; undefined if it needs other shared components. */
-function withoutShared(cut: CutSet, common: CutSet, shared: ReadonlyMap<number, number>): CutSet | undefined {
-  const own = cut.filter((component) => !shared.has(component));
-  const others = cut.filter((component) => shared.has(component));
-  return others.every((component) => multiplicity(common, component) >= multiplicity(others, component))
-    ? own
-    : undefined;
+/** True if `whole` has each component of `part` at least as often. Relies on both being sorted. */
+function includes(whole: CutSet, part: CutSet): boolean {
+  let found = 0;
+  for (const component of whole) if (component === part[found]) found += 1;
+  return found === part.length;
 }
 
 /** Returns every multiset of at most `size` components, including the empty one. */
@@ -212,14 +217,15 @@ function minimal(cuts: readonly CutSet[]): readonly CutSet[] {
 /** Sets are small, so all their subsets can be looked up. */
 function hasSmaller(cut: CutSet, keys: ReadonlySet<string>): boolean {
   const whole = 2 ** cut.length - 1;
-  for (let chosen = 0; chosen < whole; chosen++) {
-    if (keys.has(keyOf(cut.filter((_, index) => (chosen >> index) % 2 === 1)))) return true;
-  }
+  for (let chosen = 0; chosen < whole; chosen++) if (keys.has(keyOf(cut, chosen))) return true;
   return false;
 }
 
-function keyOf(cut: CutSet): string {
-  return cut.join(" ");
+/** `chosen` has one bit for each position, and selects a subset. */
+function keyOf(cut: CutSet, chosen = -1): string {
+  let key = "";
+  for (let index = 0; index < cut.length; index++) if ((chosen >> index) & 1) key += `${cut[index] ?? 0} `;
+  return key;
 }
 
 function compare(a: CutSet, b: CutSet): number {

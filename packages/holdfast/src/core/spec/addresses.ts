@@ -7,7 +7,8 @@ export interface Ipv4Range {
 }
 
 export function isIpv4(text: string): boolean {
-  return ipaddr.IPv4.isValidFourPartDecimal(text);
+  // For a host name, the library throws and catches an error, which is slow.
+  return /^[\d.]+$/.test(text) && ipaddr.IPv4.isValidFourPartDecimal(text);
 }
 
 /** Parses `10.0.0.1` as 167772161; undefined if the text isn't an IPv4 address. */

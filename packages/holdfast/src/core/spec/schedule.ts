@@ -1,9 +1,11 @@
 import { CronPattern } from "croner";
 
 const DAY_MINUTES = 24 * 60;
-const DAY_MS = DAY_MINUTES * 60_000;
 /** A cycle of dates repeats after four years. Twice that includes each gap between two runs. */
-const [FIRST_DAY, DAYS] = [Date.UTC(2028, 0, 1), 2 * (4 * 365 + 1)];
+const [FIRST_YEAR, YEARS] = [2028, 8];
+const DAY_MS = DAY_MINUTES * 60_000;
+/** Weekday of 1970-01-01. */
+const THURSDAY = 4;
 
 export function isSchedule(text: string): boolean {
   try {
@@ -28,7 +30,7 @@ export function longestGapMs(schedule: string): number | undefined {
   const pattern = parse(schedule);
   const times = chosen(pattern.hour).flatMap((hour) => chosen(pattern.minute).map((minute) => hour * 60 + minute));
   const [first = 0, last = 0] = [times[0], times.at(-1)];
-  const days = Array.from({ length: DAYS }, (_, day) => day).filter((day) => runsOn(pattern, day));
+  const days = daysOf(pattern);
   if (days.length === 0) return undefined;
   return Math.max(longestStep(times), longestStep(days) * DAY_MINUTES + first - last) * 60_000;
 }
@@ -42,16 +44,25 @@ function chosen(field: readonly number[]): readonly number[] {
   return field.flatMap((mark, value) => (mark > 0 ? [value] : []));
 }
 
-function runsOn({ day, month, dayOfWeek, starDOM, starDOW }: CronPattern, dayNumber: number): boolean {
-  const date = new Date(FIRST_DAY + dayNumber * DAY_MS);
-  if (month[date.getUTCMonth()] !== 1) return false;
-  const [byDate, byWeekday] = [day[date.getUTCDate() - 1] === 1, (dayOfWeek[date.getUTCDay()] ?? 0) > 0];
-  // If day and weekday are both set, matching one of them is enough.
-  return starDOM || starDOW ? byDate && byWeekday : byDate || byWeekday;
+/** Returns the days with a run, as days since 1970. */
+function daysOf({ day, month, dayOfWeek, starDOM, starDOW }: CronPattern): readonly number[] {
+  const days: number[] = [];
+  for (let months = 0; months < YEARS * 12; months++) {
+    if (month[months % 12] !== 1) continue;
+    const first = Date.UTC(FIRST_YEAR, months) / DAY_MS;
+    const length = Date.UTC(FIRST_YEAR, months + 1) / DAY_MS - first;
+    for (let date = 0; date < length; date++) {
+      const byDate = day[date] === 1;
+      const byWeekday = (dayOfWeek[(first + date + THURSDAY) % 7] ?? 0) > 0;
+      // If day and weekday are both set, matching one of them is enough.
+      if (starDOM || starDOW ? byDate && byWeekday : byDate || byWeekday) days.push(first + date);
+    }
+  }
+  return days;
 }
 
 function longestStep(values: readonly number[]): number {
-  return Math.max(0, ...values.slice(1).map((value, index) => value - (values[index] ?? value)));
+  return values.reduce((longest, value, index) => Math.max(longest, value - (values[index - 1] ?? value)), 0);
 }
 
 /** Between scheduled backups, PostgreSQL stores archive their WAL continuously. An archive that lacks older commits is reported as behind (`TICKS.behind` in the agent's archiver.ts). */

@@ -2,6 +2,7 @@ import type { Fleet } from "../../spec/index.ts";
 import { membersOf } from "../../spec/index.ts";
 import { approvers, vaultCredential } from "./jenkinsfile.ts";
 import { stagesOf } from "./plan.ts";
+import type { Stage } from "./plan.ts";
 import type { Agent } from "./agents.ts";
 import { OPERATED_STORES } from "./scripts/database-stages.ts";
 import { azureLogin, needsAzure, vaultLogin } from "./stage-run.ts";
@@ -16,9 +17,9 @@ export function pipelinesPage(fleet: Fleet): string {
     "choose a mode and a site. Use **first-deploy** for the first run: it publishes each site's logins, and checks the sites at the end, because",
     "stores need the votes of all sites. Use **redeploy** after the loss of a site, for the same Hub or another one in the fleet file: it runs",
     "the same stages for that site, and updates the tunnels and logins of the others.\n",
-    ...setUp(fleet),
+    ...setUp(fleet, stages),
     ...IMAGES,
-    ...databases(fleet),
+    ...databases(fleet, stages),
     ...whenASiteIsDead(fleet),
     ...whenItFails(fleet),
     "## Agents\n",
@@ -63,11 +64,11 @@ function describeAgent({ delivery }: Fleet, agent: Agent): string {
   }
 }
 
-function setUp(fleet: Fleet): readonly string[] {
+function setUp(fleet: Fleet, stages: readonly Stage[]): readonly string[] {
   const { delivery, access, name } = fleet;
-  const variables = [...new Set(stagesOf(fleet).flatMap((stage) => stage.variables))];
+  const variables = [...new Set(stages.flatMap((stage) => stage.variables))];
   const named = variables.map((variable) => `\`${variable}\``).join(", ");
-  const publicAzure = stagesOf(fleet).some((stage) => needsAzure(fleet, stage));
+  const publicAzure = stages.some((stage) => needsAzure(fleet, stage));
   const identity =
     access.secrets.kind === "azure-key-vault"
       ? `whose identity can read and set secrets in \`${access.secrets.vault ?? ""}\``
@@ -126,8 +127,8 @@ function setUp(fleet: Fleet): readonly string[] {
 }
 
 /** The fleet file doesn't say whether an operator runs a store, so this is a setting of the pipeline. */
-function databases(fleet: Fleet): readonly string[] {
-  if (!stagesOf(fleet).some(({ variables }) => variables.includes(OPERATED_STORES))) return [];
+function databases(fleet: Fleet, stages: readonly Stage[]): readonly string[] {
+  if (!stages.some(({ variables }) => variables.includes(OPERATED_STORES))) return [];
   const names = fleet.stores.map(({ name }) => `\`${name}\``).join(", ");
   return [
     "## Stores with an operator\n",
