@@ -42,11 +42,31 @@ const inProcess = {
   alias,
   // Most tests are pure. Loading all modules again for each file would take longer than the tests.
   isolate: false,
-  // The tests create many short-lived objects, so a larger young generation saves garbage collections.
-  execArgv: ["--max-semi-space-size=64", "--min-semi-space-size=64"],
+  execArgv: [
+    // The tests create many short-lived objects, so a larger young generation saves garbage collections.
+    "--max-semi-space-size=64",
+    "--min-semi-space-size=64",
+    // Most code runs too briefly to repay its optimization. Later versions of Node.js don't have this option.
+    ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=500000"] : []),
+  ],
 };
 
 const patience = { testTimeout: 300_000, hookTimeout: 300_000, expect: { poll: { timeout: 60_000 } } };
+
+/** For tests that must also pass with the lowest CPU priority, as in .ci/run. */
+const starved = { testTimeout: 1_200_000, hookTimeout: 1_200_000 };
+
+/** End-to-end tests that only compute, and start no servers. */
+const untimed = "tests/end-to-end/{shellcheck,shipped-program}.test.ts";
+
+const endToEnd = {
+  // More would overload two cores and save little time.
+  maxWorkers: 2,
+  env,
+  alias,
+  sequence: { groupOrder: 1 },
+  ...patience,
+};
 
 /** Runs alone: it uses the example's short timeouts, and one of its faults overloads the machine. */
 const torture = "tests/end-to-end/torture.test.ts";
@@ -66,21 +86,17 @@ export default defineConfig({
           ...inProcess,
         },
       },
-      { plugins: [shellAsText], test: { name: "search", include: searches, ...inProcess, ...patience } },
+      { plugins: [shellAsText], test: { name: "search", include: searches, ...inProcess, ...starved } },
       {
         plugins: [shellAsText],
         test: {
           name: "end-to-end",
           include: ["tests/end-to-end/**/*.test.ts", scripts],
-          exclude: [torture],
-          // More would overload two cores and save little time.
-          maxWorkers: 2,
-          env,
-          alias,
-          sequence: { groupOrder: 1 },
-          ...patience,
+          exclude: [torture, untimed],
+          ...endToEnd,
         },
       },
+      { plugins: [shellAsText], test: { name: "end-to-end-untimed", include: [untimed], ...endToEnd, ...starved } },
       {
         plugins: [shellAsText],
         test: {

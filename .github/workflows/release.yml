@@ -28,7 +28,7 @@ jobs:
       - name: Test what ships
         run: |
           node scripts/build.mjs
-          npx vitest run --project end-to-end tests/end-to-end/npm-package.test.ts tests/end-to-end/shipped-program.test.ts
+          npx vitest run --project 'end-to-end*' tests/end-to-end/npm-package.test.ts tests/end-to-end/shipped-program.test.ts
       - name: The tag is the package's version
         run: test "$TAG" = "v$(node packages/holdfast/bin/holdfast.js --version)"
       - name: Pack

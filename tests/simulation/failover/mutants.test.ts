@@ -57,26 +57,19 @@ const found: readonly Case[] = [
   [quorumMutants.silenceIsConsent, plans.mutePrimary, 10],
 ];
 
-/** Long enough for a thousand runs on a busy machine. */
-const PATIENCE_MS = 120_000;
-
 /** Number of runs of each plan with the production program, besides the one that finds a mutant. `holdfast simulate` runs thousands. */
 const PRODUCTION_RUNS = 20;
 
 const named = ([mutant, plan, runs, likely]: Case) => ({ ...mutant, plan, runs, likely });
 
-it.for(found.map(named))(
-  "$rule: $name",
-  { timeout: PATIENCE_MS },
-  async ({ mutation, plan, runs, likely }, { annotate }) => {
-    expect(await findAnyViolation(plan, Math.min(runs, PRODUCTION_RUNS)), "production").toBeUndefined();
-    const harm = await findHarm(plan, runs, mutation, likely);
-    expect(harm, `a violation in one of ${runs} runs in which ${plan.name}`).toBeDefined();
-    expect(await findAnyViolation(plan, harm!.run + 1, harm!.run), "production in the same run").toBeUndefined();
-    const { kind, message } = harm!.outcome.violation!;
-    await annotate(`found in run ${harm!.run + 1} in which ${plan.name}: ${kind}: ${message}`);
-  },
-);
+it.for(found.map(named))("$rule: $name", async ({ mutation, plan, runs, likely }, { annotate }) => {
+  expect(await findAnyViolation(plan, Math.min(runs, PRODUCTION_RUNS)), "production").toBeUndefined();
+  const harm = await findHarm(plan, runs, mutation, likely);
+  expect(harm, `a violation in one of ${runs} runs in which ${plan.name}`).toBeDefined();
+  expect(await findAnyViolation(plan, harm!.run + 1, harm!.run), "production in the same run").toBeUndefined();
+  const { kind, message } = harm!.outcome.violation!;
+  await annotate(`found in run ${harm!.run + 1} in which ${plan.name}: ${kind}: ${message}`);
+});
 
 /**
  * Rules that are backed by another rule. If only one of them is broken, it costs time or a clone but loses no data, according to the argument in

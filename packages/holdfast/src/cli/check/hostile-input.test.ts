@@ -36,7 +36,7 @@ function check(file: string) {
   const limited = ["-c", 'ulimit -t 3 && exec "$@"', "sh", process.execPath, "--max-old-space-size=192"];
   return spawnSync("sh", [...limited, join(folder, "main.mjs"), "check", file], {
     encoding: "utf8",
-    timeout: 60_000,
+    timeout: 600_000,
     env: { ...process.env, NO_COLOR: "1", COLUMNS: "" },
   });
 }

@@ -133,13 +133,14 @@ function run(files: readonly RenderedFile[]): string {
   const calm = files.map((file) => (scripts.includes(file) ? { ...file, content: undeterred(file.content) } : file));
   inFolder(calm, (cwd) => {
     for (const { path } of scripts) {
-      spawnSync("bash", [path, path.endsWith("mirror.sh") ? "copy" : "deploy"], {
+      const { error } = spawnSync("bash", [path, path.endsWith("mirror.sh") ? "copy" : "deploy"], {
         cwd,
-        timeout: 2_000,
+        timeout: 300_000,
         killSignal: "SIGKILL",
         stdio: "ignore",
         env: { PATH: `${standIns()}:/usr/bin:/bin`, HOME: folder, HOLDFAST_WORK_DIR: folder, TMPDIR: folder },
       });
+      expect(error, path).toBeUndefined();
     }
   });
   return existsSync(join(folder, "fired")) ? readFileSync(join(folder, "fired"), "utf8") : "";
@@ -201,7 +202,6 @@ describe("hostile values of the fleet file (B1, B6)", () => {
       () => {
         expect(run(files)).toBe("");
       },
-      120_000,
     );
 
     it("are text in Markdown and HTML", () => {
