@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { unwrap } from "../../base/index.ts";
 import { parseFleetDocument } from "../spec/index.ts";
 import type { Edit, ExampleName } from "../spec/testing/examples.ts";
-import { exampleText } from "../spec/testing/examples.ts";
+import { exampleNames, exampleText } from "../spec/testing/examples.ts";
 import { analyzeDesign } from "./index.ts";
 
 /** What testdata/broken-variants.txt says of one edit; the file explains itself. */
@@ -22,13 +22,15 @@ interface Found {
 
 const variants = readVariants(readFileSync(new URL("testdata/broken-variants.txt", import.meta.url), "utf8"));
 
+const foundInSound = new Map(exampleNames.map((name) => [name, find(exampleText(name))]));
+
 describe("examples that are broken in one place", () => {
   it("are sixty and more", () => {
     expect(variants.length).toBeGreaterThanOrEqual(60);
   });
 
   it.each(variants)("$example: $what", ({ example, edits, expected }) => {
-    const [sound, broken] = [find(exampleText(example)), find(exampleText(example, edits))];
+    const [sound, broken] = [foundInSound.get(example)!, find(exampleText(example, edits))];
     const found = without(broken, sound).map(({ shown }) => shown);
     const gone = without(sound, broken).map(({ shown }) => `gone ${shown}`);
     expect([...found, ...gone]).toEqual(expected);

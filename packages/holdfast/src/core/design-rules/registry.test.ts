@@ -46,11 +46,12 @@ describe("the registry of design rules", () => {
       ...texts.filter((text) => locate(text, example.broken) !== undefined),
       ...texts.filter((text) => locate(text, example.fixed) !== undefined).map((text) => put(text, example)),
     ];
-    const found = broken.flatMap((text) => {
+    const isFound = broken.some((text) => {
       const read = parseFleetDocument(text, "holdfast.yaml");
-      return read.ok ? analyzeDesign(read.value, { today: "2027-01-01", rules: [rule] }) : [];
+      const findings = read.ok ? analyzeDesign(read.value, { today: "2027-01-01", rules: [rule] }) : [];
+      return findings.some((finding) => finding.rule === rule.id);
     });
-    expect(found.map((finding) => finding.rule)).toContain(rule.id);
+    expect(isFound).toBe(true);
   });
 });
 

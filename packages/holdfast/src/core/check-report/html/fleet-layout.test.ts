@@ -75,9 +75,8 @@ describe("the layout of a fleet of 1 to 10 sites", () => {
       fc.property(picture, (drawn) => {
         const layout = layOutFleet(drawn);
         const all = [...boxesOf(layout), ...labelsOf(layout)];
-        for (const [index, a] of all.entries()) {
-          for (const b of all.slice(index + 1)) expect(overlap(a, b), JSON.stringify([a, b])).toBe(false);
-        }
+        const covered = all.flatMap((a, index) => all.slice(index + 1).flatMap((b) => (overlap(a, b) ? [[a, b]] : [])));
+        expect(covered).toEqual([]);
       }),
       { numRuns: 120 },
     );
@@ -122,7 +121,10 @@ describe("the layout of a fleet of 1 to 10 sites", () => {
               width: Math.abs(end.x - start.x),
               height: Math.abs(end.y - start.y),
             };
-            for (const one of boxesOf(layout)) expect(crosses(line, one), JSON.stringify([line, one])).toBe(false);
+            expect(
+              boxesOf(layout).find((one) => crosses(line, one)),
+              JSON.stringify(line),
+            ).toBeUndefined();
           }
         }
       }),

@@ -69,18 +69,30 @@ function compound(leaf: fc.Arbitrary<Structure>, depth: number): fc.Arbitrary<St
   );
 }
 
-/** Yields every state (the number of working machines per component) with its probability. */
-export function* statesOf(parts: readonly PartFigures[]): Iterable<{ working: number[]; probability: number }> {
-  const machines = parts.flatMap(({ count }, index) => Array<number>(count).fill(index));
-  for (let state = 0; state < 2 ** machines.length; state++) {
-    const working = parts.map(() => 0);
-    let probability = 1;
-    for (const [bit, index] of machines.entries()) {
-      const up = (state >> bit) % 2 === 1;
-      const q = parts[index]?.unavailability ?? 0;
-      probability *= up ? 1 - q : q;
-      if (up) working[index] = (working[index] ?? 0) + 1;
-    }
-    yield { working, probability };
+interface State {
+  /** Number of working machines per component. */
+  readonly working: readonly number[];
+  readonly probability: number;
+}
+
+/** Returns every state with its probability. */
+export function statesOf(parts: readonly PartFigures[]): readonly State[] {
+  let states: readonly State[] = [{ working: [], probability: 1 }];
+  for (const part of parts) {
+    const chances = chancesOf(part);
+    states = states.flatMap(({ working, probability }) =>
+      chances.map((chance, up) => ({ working: [...working, up], probability: probability * chance })),
+    );
   }
+  return states;
+}
+
+/** Returns the probabilities that 0, 1, 2, ... machines of a component work. */
+function chancesOf({ count, unavailability }: PartFigures): readonly number[] {
+  let chances = [1];
+  for (let machine = 0; machine < count; machine++) {
+    const before = chances;
+    chances = [...before, 0].map((same, up) => same * unavailability + (before[up - 1] ?? 0) * (1 - unavailability));
+  }
+  return chances;
 }

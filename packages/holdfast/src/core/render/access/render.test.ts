@@ -1,7 +1,6 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { parseAllDocuments } from "yaml";
 import type { Fleet } from "../../spec/index.ts";
 import { renderedKinds } from "../../cluster-objects/index.ts";
 import { renderSite, renderedSites, requiredSecrets } from "../kubernetes/index.ts";
@@ -14,6 +13,7 @@ import type { Rule } from "./rules.ts";
 import { requestName } from "./site-facts.ts";
 import { apiObjectValidators } from "../testing/api-objects.ts";
 import { memoize } from "../testing/memoize.ts";
+import { documentsIn } from "../testing/yaml-documents.ts";
 
 // Rendered data as a reader of YAML would see it: a test that reads a field that is not there fails by itself.
 // oxlint-disable-next-line typescript/no-explicit-any
@@ -35,7 +35,7 @@ function manifestsAt(fleet: Fleet, site: string): Data[] {
 function readManifests(fleet: Fleet, site: string): Data[] {
   return allFiles(accessFamily, fleet)
     .filter(({ path }) => path.startsWith(`${site}/`) && path.endsWith(".yaml") && !path.includes("external-secrets"))
-    .flatMap(({ content }) => parseAllDocuments(content, { uniqueKeys: true }).map((document) => document.toJS()));
+    .flatMap(({ content }) => documentsIn(content));
 }
 
 function roles(fleet: Fleet, site: string, name: string): Data[] {

@@ -1,9 +1,9 @@
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { parse, parseAllDocuments } from "yaml";
 import { membersOf } from "../../spec/index.ts";
+import { definitionIn } from "../testing/custom-resources.ts";
 import { allFiles, fleetNamed, fleets, reference } from "../testing/examples.ts";
+import { documentsIn } from "../testing/yaml-documents.ts";
 import { databasesFamily, operatedStoresAt } from "./index.ts";
 
 // What a reader of YAML sees; a test that reads a field that is not there fails by itself.
@@ -19,7 +19,7 @@ describe.each(fleets)("what is known of the stores of $name agrees with what is 
   const objectsOf = (site: string, store: string): Data[] =>
     files
       .filter(({ path }) => path.startsWith(`${site}/${store}/`))
-      .flatMap(({ content }) => parseAllDocuments(content).map((document): Data => document.toJS()));
+      .flatMap(({ content }): readonly Data[] => documentsIn(content));
 
   it("every folder, and no other (R10, R74)", () => {
     const folders = new Set(files.map(({ path }) => path.split("/").slice(0, 2).join("/")));
@@ -90,7 +90,7 @@ it.skipIf(reference === undefined && process.env["HOLDFAST_CI"] === undefined)(
   "waits for what the definitions' status has (skipped where shared/reference is absent)",
   () => {
     const statusOf = (file: string) => {
-      const definition: Data = parse(readFileSync(join(reference!, "shared/reference/crds", file), "utf8"));
+      const definition: Data = definitionIn(join(reference!, "shared/reference/crds", file));
       return definition.spec.versions[0].schema.openAPIV3Schema.properties;
     };
     const conditions = statusOf("postgresql.cnpg.io_clusters.yaml").status.properties.conditions;

@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv } from "ajv";
 import { describe, expect, it } from "vitest";
-import { parse, parseAllDocuments } from "yaml";
+import { parse } from "yaml";
 import { membersOf } from "../../spec/index.ts";
 import type { Fleet } from "../../spec/index.ts";
 import { apiObjectValidators } from "../testing/api-objects.ts";
-import { close, customResourceValidators } from "../testing/custom-resources.ts";
+import { close, customResourceValidators, definitionIn } from "../testing/custom-resources.ts";
 import { allFiles, fleetNamed, fleets, reference } from "../testing/examples.ts";
 import { expectGoldenFiles } from "../testing/golden-files.ts";
 import { hasShellcheck, inFolder, shellcheck } from "../testing/shell-scripts.ts";
@@ -15,6 +15,7 @@ import { helmFamily } from "../helm/index.ts";
 import { retentionDays } from "./cloudnative-pg.ts";
 import { databasesFamily } from "./index.ts";
 import { memoize } from "../testing/memoize.ts";
+import { documentsIn } from "../testing/yaml-documents.ts";
 
 // What a reader of YAML sees; a test that reads a field that is not there fails by itself.
 // oxlint-disable-next-line typescript/no-explicit-any
@@ -23,7 +24,7 @@ type Data = any;
 const objectsOf = memoize((fleet: Fleet): { path: string; object: Data }[] => {
   return allFiles(databasesFamily, fleet)
     .filter(({ path }) => /\.yaml(\.example)?$/.test(path))
-    .flatMap(({ path, content }) => parseAllDocuments(content).map((document) => ({ path, object: document.toJS() })));
+    .flatMap(({ path, content }) => documentsIn(content).map((object) => ({ path, object })));
 });
 
 function find(fleet: Fleet, site: string, kind: string, name?: string): Data {
@@ -145,13 +146,13 @@ describe.skipIf(reference === undefined && process.env["HOLDFAST_CI"] === undefi
 );
 
 /** The plugin's own definition is not in the reference; its configuration is what a Cluster's `barmanObjectStore` was. */
-function barmanConfiguration(folder: string) {
-  const { spec } = parse(readFileSync(join(folder, "shared/reference/crds/postgresql.cnpg.io_clusters.yaml"), "utf8"));
+const barmanConfiguration = memoize((folder: string) => {
+  const { spec }: Data = definitionIn(join(folder, "shared/reference/crds/postgresql.cnpg.io_clusters.yaml"));
   const cluster = spec.versions[0].schema.openAPIV3Schema.properties.spec;
   return new Ajv({ strict: false, allErrors: true, validateFormats: false }).compile(
     close(cluster.properties.backup.properties.barmanObjectStore) as object,
   );
-}
+});
 
 describe("MongoDB over two Hubs and a third place", () => {
   const fleet = fleetNamed("ratings-azure-stack-hub");

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { parse, parseAllDocuments } from "yaml";
+import { parse } from "yaml";
 import type { Fleet, SiteName } from "../../spec/index.ts";
 import { renderedKinds, waveOf } from "../../cluster-objects/index.ts";
 import type { Manifest } from "../../cluster-objects/index.ts";
@@ -8,6 +8,7 @@ import { kubernetesFamily, renderSite, renderedSites, requiredSecrets } from "./
 import { expectGoldenFiles } from "../testing/golden-files.ts";
 import { fleetNamed, fleetOf, fleets } from "../testing/examples.ts";
 import { memoize } from "../testing/memoize.ts";
+import { documentsIn } from "../testing/yaml-documents.ts";
 
 // Rendered data as a reader of YAML would see it: a test that reads a field that is not there fails by itself.
 // oxlint-disable-next-line typescript/no-explicit-any
@@ -63,7 +64,7 @@ describe.each(fleets)("rendering $name", ({ file }) => {
     for (const site of renderedSites(fleet)) {
       const written = filesOf(fleet, [site])
         .filter(({ path }) => path.endsWith(".yaml"))
-        .flatMap(({ content }) => parseAllDocuments(content).map((document) => document.toJS() as unknown));
+        .flatMap(({ content }) => documentsIn(content));
       const byText = (objects: readonly unknown[]) => objects.map((object) => JSON.stringify(object)).sort();
       expect(byText(written)).toEqual(byText(renderSite(fleet, site)));
     }

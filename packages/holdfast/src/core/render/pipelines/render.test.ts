@@ -144,9 +144,10 @@ describe.each(deliveredFleets.filter(({ fleet }) => fleet.delivery.kind === "azu
     );
 
     it("has exactly the stages of the plan, for each mode and site (R28, R132)", () => {
+      const stages = stagesOf(fleet);
       for (const run of runs) {
         const { mode, site } = run;
-        const expected = stagesOf(fleet)
+        const expected = stages
           .filter((stage) => stage.modes.includes(mode))
           .filter(
             (stage) =>
@@ -242,7 +243,12 @@ let validator: ValidateFunction | undefined;
 function pipelineValidator(): ValidateFunction {
   if (validator !== undefined) return validator;
   const schema = JSON.parse(readFileSync(join(referenceFolder!, "azure-pipelines/service-schema.json"), "utf8"));
+  // The other 250 tasks would take most of the time. Without their schemas, a step that uses one is refused.
+  const used = /^\^(?:AzureCLI|AzureKeyVault|ManualValidation|(?:Download|Publish)BuildArtifacts|PublishTestResults)@/;
+  const { task } = schema.definitions;
+  task.anyOf = task.anyOf.filter(({ properties }: Data) => used.test(properties.task.pattern));
   validator = new Ajv({
+    validateSchema: false,
     code: { optimize: false },
     strict: false,
     allErrors: false,

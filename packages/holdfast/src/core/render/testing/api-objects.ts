@@ -24,7 +24,13 @@ export function apiObjectValidators(reference: string): Validators {
 let read: Validators | undefined;
 
 function readDocuments(reference: string): Validators {
-  const ajv = new Ajv({ strict: false, allErrors: true, validateFormats: false, code: { optimize: false } });
+  const ajv = new Ajv({
+    strict: false,
+    allErrors: true,
+    validateFormats: false,
+    validateSchema: false,
+    code: { optimize: false },
+  });
   const folder = join(reference, "shared/reference/kubernetes-1.34/openapi-v3");
   const references = new Map<string, string>();
   for (const name of readdirSync(folder)) {

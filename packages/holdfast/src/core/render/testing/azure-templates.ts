@@ -1,3 +1,5 @@
+import { memoize } from "./memoize.ts";
+
 const CONDITION = /^\$\{\{ if (.*) \}\}$/;
 type Parameters = Readonly<Record<string, string>>;
 
@@ -38,15 +40,20 @@ const functions: Readonly<Record<string, (...values: never[]) => boolean>> = {
 };
 
 function holds(expression: string, parameters: Parameters): boolean {
-  const code = expression
-    .replaceAll(/parameters\.(\w+)/g, (_, name: string) => {
-      const value = parameters[name];
-      if (value === undefined) throw new Error(`missing parameter ${name}`);
-      return JSON.stringify(value);
-    })
-    .replaceAll("'", '"')
-    .replaceAll(/\b(\w+)\(/g, 'functions["$1"](');
-  // oxlint-disable-next-line typescript/no-implied-eval
-  const evaluate = new Function("functions", `return ${code}`) as (known: typeof functions) => boolean;
-  return evaluate(functions);
+  return evaluatorOf(expression)(functions, (name) => {
+    const value = parameters[name];
+    if (value === undefined) throw new Error(`missing parameter ${name}`);
+    return value;
+  });
 }
+
+type Evaluator = (known: typeof functions, parameter: (name: string) => string) => boolean;
+
+const evaluatorOf = memoize((expression: string) => {
+  const code = expression
+    .replaceAll("'", '"')
+    .replaceAll(/\b(\w+)\(/g, 'functions["$1"](')
+    .replaceAll(/parameters\.(\w+)/g, 'parameter("$1")');
+  // oxlint-disable-next-line typescript/no-implied-eval
+  return new Function("functions", "parameter", `return ${code}`) as Evaluator;
+});

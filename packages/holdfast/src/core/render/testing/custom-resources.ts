@@ -3,8 +3,9 @@ import { join } from "node:path";
 import { Ajv } from "ajv";
 import type { ValidateFunction } from "ajv";
 import { parse } from "yaml";
+import { memoize } from "./memoize.ts";
 
-/** Validators by `apiVersion kind`. They are compiled lazily and cached, because a large definition takes seconds. */
+/** Validators by `apiVersion kind`. */
 export interface Validators {
   get(kind: string): ValidateFunction | undefined;
 }
@@ -20,37 +21,58 @@ interface Definition {
   };
 }
 
-const made = new Map<string, ValidateFunction>();
+interface Schema {
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly items?: Schema;
+}
+
+/** Reads a CustomResourceDefinition. Cached, because some have over a megabyte. */
+export const definitionIn = memoize((file: string) => parse(readFileSync(file, "utf8")) as Definition);
+
+const ajv = new Ajv({
+  strict: false,
+  allErrors: true,
+  validateFormats: false,
+  validateSchema: false,
+  code: { optimize: false },
+});
+const compileOnce = memoize((schema: string) => ajv.compile(JSON.parse(schema) as object));
 
 /** Schemas from the CustomResourceDefinitions, with closed objects, because a server removes unknown fields. */
 export function customResourceValidators(reference: string): Validators {
   return {
     get: (id) => {
-      const known = made.get(id);
-      if (known !== undefined) return known;
       const [, group = "", version = "", kind = ""] = /^([^/]+)\/(\S+) (\w+)$/.exec(id) ?? [];
       // File names use the plural, which is the kind plus "s" for all these definitions.
       const file = join(reference, "shared/reference/crds", `${group}_${kind.toLowerCase()}s.yaml`);
       if (!existsSync(file)) return undefined;
-      const { spec } = parse(readFileSync(file, "utf8")) as Definition;
+      const { spec } = definitionIn(file);
       const schema = spec.versions.find(({ name, served }) => served && name === version)?.schema.openAPIV3Schema;
       if (schema === undefined || spec.names.kind !== kind) return undefined;
-      const closed = close(schema) as { readonly properties: object };
-      // The API server validates metadata itself.
-      const properties = { ...closed.properties, metadata: { type: "object" } };
-      const validate = new Ajv({
-        strict: false,
-        allErrors: true,
-        validateFormats: false,
-        code: { optimize: false },
-      }).compile({
-        ...closed,
-        properties,
-      });
-      made.set(id, validate);
+      const validate = ((object: unknown) => {
+        const closed = close(usedBy([object], schema as Schema)) as Schema;
+        // The API server validates metadata itself.
+        const properties = { ...closed.properties, metadata: { type: "object" } };
+        const compiled = compileOnce(JSON.stringify({ ...closed, properties }));
+        const isValid = compiled(object);
+        validate.errors = compiled.errors ?? null;
+        return isValid;
+      }) as ValidateFunction;
       return validate;
     },
   };
+}
+
+/** Leaves out the properties that none of the values has. They can't change the result, and compiling a whole definition takes seconds. */
+function usedBy(values: readonly unknown[], schema: Schema): Schema {
+  const { properties, items } = schema;
+  if (items !== undefined) return { ...schema, items: usedBy(values.flat(), items) };
+  if (properties === undefined) return schema;
+  const used = Object.entries(properties).flatMap(([name, property]) => {
+    const members = values.map((value) => (value as Readonly<Record<string, unknown>> | null | undefined)?.[name]);
+    return members.some((member) => member !== undefined) ? [[name, usedBy(members, property)] as const] : [];
+  });
+  return { ...schema, properties: Object.fromEntries(used) };
 }
 
 /** Makes the schema reject unknown fields, like strict field validation. */

@@ -18,7 +18,14 @@ const ENVELOPE = { condition: true, dependsOn: true, scope: true, location: true
 
 /** Maps `<lowercase type> <api version>` to a validator that also rejects unknown fields. */
 export function resourceValidators(): ReadonlyMap<string, ValidateFunction> {
-  const ajv = new Ajv({ strict: false, allErrors: true, validateFormats: false, logger: false });
+  const ajv = new Ajv({
+    strict: false,
+    allErrors: true,
+    validateFormats: false,
+    logger: false,
+    validateSchema: false,
+    code: { optimize: false },
+  });
   const documents = documentsIn("arm-schemas").filter(({ title }) => !title.startsWith("Template"));
   for (const document of documents) ajv.addSchema(closedDocument(document));
   const validators = new Map<string, ValidateFunction>();

@@ -4,12 +4,13 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { Ajv } from "ajv";
 import { describe, expect, it } from "vitest";
-import { parse, parseAllDocuments } from "yaml";
+import { parse } from "yaml";
 import { stemOf } from "../../../cluster-objects/index.ts";
 import type { Fleet } from "../../../spec/index.ts";
 import { renderSite } from "../../kubernetes/index.ts";
 import { allFiles, fleetNamed, fleets } from "../../testing/examples.ts";
 import { evaluateTemplate } from "../../testing/go-template.ts";
+import { documentsIn } from "../../testing/yaml-documents.ts";
 import { helmFamily } from "../index.ts";
 
 // Values and manifests as a reader of YAML sees them: a test that reads a field that is not there fails by itself.
@@ -55,9 +56,7 @@ function evaluatedAt(fleet: Fleet, site: string): string {
 
 /** A template whose condition doesn't hold leaves an empty document. */
 function objectsIn(text: string): readonly Data[] {
-  return parseAllDocuments(text)
-    .map((document) => document.toJS() as unknown)
-    .filter((object) => object !== null);
+  return documentsIn(text).filter((object) => object !== null);
 }
 
 /** Without what may differ: who manages it, and how the digest of the configuration is made. */

@@ -1,12 +1,12 @@
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { parse, parseAllDocuments } from "yaml";
 import { membersOf } from "../../../spec/index.ts";
 import type { Fleet, Member } from "../../../spec/index.ts";
 import { renderFamilies } from "../../registry.ts";
 import type { RenderedFile } from "../../rendered-file.ts";
 import { allFiles, fleetNamed, fleets } from "../../testing/examples.ts";
+import { documentsIn } from "../../testing/yaml-documents.ts";
 import { helmFamily } from "../index.ts";
 import { reaches } from "./image-source.ts";
 
@@ -49,9 +49,9 @@ function imagesOf({ path, content }: RenderedFile): readonly string[] {
     path.endsWith(".md") || path.endsWith(".html") ? [] : [...code.matchAll(PUBLIC)].map(([text]) => text);
   // An argument of the templates is what a values file says, and those are read.
   const documents = /\.ya?ml(?:\.example)?$/.test(path)
-    ? parseAllDocuments(content).map((document) => document.toJS() as unknown)
+    ? documentsIn(content)
     : path.endsWith(".json")
-      ? [parse(content) as unknown]
+      ? [JSON.parse(content) as unknown]
       : [];
   return [...written, ...documents.flatMap(namedIn)].map(whole);
 }
