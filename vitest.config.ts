@@ -53,7 +53,7 @@ const inProcess = {
 
 const patience = { testTimeout: 300_000, hookTimeout: 300_000, expect: { poll: { timeout: 60_000 } } };
 
-/** For tests that must also pass with the lowest CPU priority, as in .ci/run. */
+/** For tests that must also pass with a low CPU priority, as in .ci/run. */
 const starved = { testTimeout: 1_200_000, hookTimeout: 1_200_000 };
 
 /** End-to-end tests that only compute, and start no servers. */
