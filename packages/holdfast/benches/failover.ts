@@ -130,6 +130,7 @@ export async function tryFault(
 
 /** Both sites have clients, so a gap is a time in which neither could write. */
 export async function tryFaultWithDrivers(lab: LabSession, fault: Fault): Promise<FaultTrial> {
+  await fault.prepare?.({ lab });
   const application = await Application.start(await lab.untilWhole(), new SeededRandom(fault.name));
   try {
     await application.untilWorking();
