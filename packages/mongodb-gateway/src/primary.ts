@@ -38,9 +38,11 @@ interface Server {
   readonly identity: string;
   readonly pool: pg.Pool;
   readonly checkOut: CheckOut<Connection>;
-  /** Connects before all others, to avoid many logins at a new primary, and to check whether the server responds. */
+  /** Connects before all others, to avoid many logins at a new primary. */
   readonly first: Connection;
-  readonly all: ReadonlySet<Connection>;
+  /** Checks whether the server responds. This is `first`, until that was slow to respond: it may be running a long command. */
+  probe: Connection;
+  readonly all: Set<Connection>;
 }
 
 /** A connection for several statements; `release(true)` closes it. */
@@ -180,7 +182,7 @@ export class Primary {
       pool.on("error", () => undefined);
       const lendsUntil = performance.now() + LEND_FIRST_MS;
       const spare = { connection: first, isUsable: () => performance.now() < lendsUntil };
-      const server = { identity, pool, first, all, checkOut: oneLoginAtATime(pool, spare) };
+      const server = { identity, pool, first, probe: first, all, checkOut: oneLoginAtATime(pool, spare) };
       first.once("end", () => this.#lost(server));
       this.#connectingSince = undefined;
       this.#loginMs = LOGIN_MS.first;
@@ -223,7 +225,7 @@ export class Primary {
       const server = await this.#server?.catch(() => undefined);
       if (server === undefined) continue;
       const settled = new AbortController();
-      void server.first.ping().then(() => settled.abort());
+      void server.probe.ping().then(() => settled.abort());
       await this.#replaceIfSilent(server, settled.signal);
       this.#connectingSince = undefined;
     }
@@ -240,6 +242,11 @@ export class Primary {
           return;
         }
         pause = this.#staggerMs();
+      } else if (next.identity === server.identity && server.probe === server.first && !settled.aborted) {
+        server.probe = next.first;
+        server.all.add(next.first);
+        next.first.once("end", () => this.#lost(server));
+        return;
       } else if (settled.aborted || next.identity === server.identity) {
         leave(next);
         aliveAt = performance.now();

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import type { AgentConfig } from "./config.ts";
 import { makeEmptyFolder, type Owner } from "./files.ts";
@@ -54,11 +55,15 @@ export async function makeSocketFolder(data: string, owner: Owner | undefined): 
 /** Within the data folder. Has a file with the remaining results of each open cursor over a sorted or aggregated query. */
 export const CURSOR_FOLDER = "pg_documentdb_cursor_files";
 
+/** Time for canceled queries to end. */
+const CANCEL_MS = 200;
+
 /** Ends all cursors that have a file. `client` must be connected to the application's database. */
 export async function deleteCursorFiles(client: pg.Client): Promise<void> {
-  // A deleted file keeps growing while its query runs.
-  await client.query(`select pg_cancel_backend(pid) from pg_stat_activity
+  // A deleted file keeps growing while its query runs, and keeps its space until the query has ended.
+  const { rowCount } = await client.query(`select pg_cancel_backend(pid) from pg_stat_activity
     where application_name = 'mongodb-gateway' and state = 'active' and query like '%cursor_first_page%'`);
+  if (rowCount !== 0) await sleep(CANCEL_MS);
   await client.query("select documentdb_api_internal.cursor_directory_cleanup(0)");
 }
 

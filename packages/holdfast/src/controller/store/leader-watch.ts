@@ -64,9 +64,8 @@ export class LeaderWatch {
     const isBehind = (): boolean => (this.#database.state?.term ?? term) < term;
     const isDue = elapsedMs(this.#seen.at, now) >= this.#settings.holdMs / 2;
     if (!isDue || this.#checkedTerm === term || !isBehind()) return false;
-    this.#checkedTerm = term;
     // A follower's view of the database may be a second old.
-    await this.#database.observe(signal);
+    if ((await this.#database.observe(signal)) !== undefined) this.#checkedTerm = term;
     return isBehind();
   }
 }
