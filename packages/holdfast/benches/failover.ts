@@ -28,7 +28,7 @@ export interface FaultTrial {
 }
 
 /**
- * Measures the effect of each fault on writes: `npm run bench -- failover [--engine documentdb] [--rate N] [TRIALS] [FAULT ...]`. A client sends N ratings a second (default: 50), each unique, and
+ * Measures the effect of each fault on writes: `npm run bench -- failover [--engine documentdb] [--rate N] [--port N] [TRIALS] [FAULT ...]`. A client sends N ratings a second (default: 50), each unique, and
  * repeats what was not confirmed. Printed for each fault: the longest time between two confirmed writes (median and worst of the trials; without a fault
  * it is some 25 ms), and how many confirmed writes were lost or duplicated.
  * With `documentdb`, MongoDB clients at both sites send inserts, `$inc` and transactions instead. Exits with 1 if a write was lost or duplicated.
@@ -37,13 +37,14 @@ export async function run(arguments_: readonly string[]): Promise<void> {
   const options = {
     engine: { type: "string", default: "postgresql" },
     rate: { type: "string", default: "50" },
+    port: { type: "string", default: "18075" },
   } as const;
   const { values, positionals } = parseArgs({ args: [...arguments_], options, allowPositionals: true });
   const [trialsText, ...names] = positionals;
   const attempt = values.engine === "documentdb" ? tryFaultWithDrivers : tryFault;
   const trials = Number(trialsText ?? 10);
   const chosen = names.length === 0 ? faults : names.map(faultNamed);
-  const lab = await LabSession.create({ port: 18_075, file: exampleWith(values.engine) });
+  const lab = await LabSession.create({ port: Number(values.port), file: exampleWith(values.engine) });
   try {
     await lab.up();
     await untilBackupsTested(lab);

@@ -149,9 +149,7 @@ export const faults: readonly Fault[] = [
     // The process keeps running, so the agent must detect the hang itself.
     name: "primary's postmaster stopped",
     inflict: async ({ lab, primary }) => {
-      const stopped = await processes(lab, primary, isPostmaster);
-      signal(stopped, "SIGSTOP");
-      await untilGone(stopped);
+      await stopUntilKilled(await processes(lab, primary, isPostmaster));
     },
   },
   {
@@ -282,7 +280,7 @@ async function deletePods(lab: LabSession, site: string, prefix: string): Promis
 }
 
 /** Ignores processes that have already exited. */
-function signal(pids: readonly number[], name: NodeJS.Signals | 0): readonly number[] {
+function signal(pids: readonly number[], name: NodeJS.Signals): readonly number[] {
   return pids.filter((pid) => {
     try {
       return process.kill(pid, name);
@@ -292,8 +290,13 @@ function signal(pids: readonly number[], name: NodeJS.Signals | 0): readonly num
   });
 }
 
-async function untilGone(pids: readonly number[]): Promise<void> {
-  while (signal(pids, 0).length > 0) await sleep(50);
+/** Repeats the signal, because an overlapping fault may continue the processes. */
+async function stopUntilKilled(pids: readonly number[]): Promise<void> {
+  const deadline = performance.now() + 120_000;
+  while (signal(pids, "SIGSTOP").length > 0) {
+    if (performance.now() > deadline) throw new Error("the agent didn't kill the stopped server within 2 minutes");
+    await sleep(50);
+  }
 }
 
 /** On a busy machine, the lease may be longer than a fault usually lasts. */
