@@ -20,7 +20,7 @@ interface Spare<Client> {
  */
 export function oneLoginAtATime<Client>(pool: pg.Pool, spare: Spare<Client>): CheckOut<Client> {
   let isLoggingIn = false;
-  let isSpareLent = false;
+  let isSpareAvailable = true;
   const waiting: (() => void)[] = [];
   const wake = (): void => {
     for (const resolve of waiting.splice(0)) resolve();
@@ -28,10 +28,10 @@ export function oneLoginAtATime<Client>(pool: pg.Pool, spare: Spare<Client>): Ch
   pool.on("release", wake);
 
   const lendSpare = (): Lent<Client> => {
-    isSpareLent = true;
+    isSpareAvailable = false;
     const release = (close = false): void => {
       // Its owner still needs it, so after an error it stays open, but isn't lent again.
-      isSpareLent = close;
+      isSpareAvailable = !close;
       wake();
     };
     return { connection: spare.connection, release };
@@ -54,7 +54,7 @@ export function oneLoginAtATime<Client>(pool: pg.Pool, spare: Spare<Client>): Ch
   return async (isBrief) => {
     for (;;) {
       if (pool.idleCount > pool.waitingCount) return await lendFromPool();
-      if (isBrief && !isSpareLent && spare.isUsable()) return lendSpare();
+      if (isBrief && isSpareAvailable && spare.isUsable()) return lendSpare();
       if (!isLoggingIn) return await lendFromPool();
       await new Promise<void>((resolve) => waiting.push(resolve));
     }

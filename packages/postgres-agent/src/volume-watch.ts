@@ -59,15 +59,15 @@ export class VolumeWatch {
     if (space === undefined) return;
     const sizeBytes = Math.min(space.totalBytes, config.volumeBytes ?? Infinity);
     if (Math.abs(sizeBytes - this.#sizeBytes) > sizeBytes / 10) this.#sizeBytes = sizeBytes;
-    const missing = (seen = space): number => reserveBytes(this.#sizeBytes) - seen.freeBytes;
-    if (missing() <= 0 || !this.#isPrimary()) return;
+    const reserve = reserveBytes(this.#sizeBytes);
+    if (space.freeBytes >= reserve || !this.#isPrimary()) return;
     const hasDeleted = await this.#deleteCursorFiles().catch((error: unknown) => {
       log.warn({ error: String(error) }, "the disk is nearly full, and deleting cursor files failed");
       return false;
     });
-    const stillMissingBytes = missing(hasDeleted ? await volume.measureNow() : space);
-    if (stillMissingBytes <= 0) return;
-    await this.#release(stillMissingBytes).catch((error: unknown) =>
+    const { freeBytes } = hasDeleted ? ((await volume.measureNow()) ?? space) : space;
+    if (freeBytes >= reserve) return;
+    await this.#release(reserve - freeBytes).catch((error: unknown) =>
       log.warn({ error: String(error) }, "the disk is nearly full, and dropping replication slots failed"),
     );
   }

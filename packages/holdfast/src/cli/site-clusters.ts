@@ -13,6 +13,7 @@ import { ClusterError } from "../ports/index.ts";
 import type { AdministeredCluster } from "../ports/index.ts";
 import { requireOwn } from "../rollout/index.ts";
 import { loadFleet, loadFleetWithPackages } from "./fleet-file.ts";
+import { DEFAULT_FILE } from "./default-file.ts";
 
 /** A site of the fleet or its witness, and its cluster. */
 export interface Place {
@@ -38,8 +39,6 @@ export interface FleetPlaces {
 }
 
 export type Contexts = Readonly<Record<string, string>>;
-
-const DEFAULT_FILE = "holdfast.yaml";
 
 export function contextOption(): Option {
   return new Option("--context <site=name>", "context of a site in your kubeconfig, if it isn't named like the site")

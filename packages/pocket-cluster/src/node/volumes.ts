@@ -185,7 +185,7 @@ function addDownward(
   }
 }
 
-/** Lets other users traverse the folder, but not list or write it: if the node runs as root, PostgreSQL runs as `nobody` in its own subfolder. */
+/** Creates a folder with mode 0711. If the node runs as root, PostgreSQL runs as an unprivileged user and needs execute permission to reach its subfolder. */
 async function makeShared(folder: string): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o711 });
 }

@@ -33,7 +33,7 @@ export function listPage({ collection, options, matches, resourceVersion }: List
     else {
       more = true;
       remaining++;
-      // With a selector, the remaining count isn't reported, so stop at the first extra match.
+      // A filtered list has no `remainingItemCount`, so there is no need to count the other matches.
       if (matches !== undefined) break;
     }
   }

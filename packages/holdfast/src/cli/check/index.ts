@@ -8,6 +8,7 @@ import { formats } from "./format.ts";
 import type { Format } from "./format.ts";
 import { refuseOverwriting, writeReport } from "./report-file.ts";
 import { lastLine, textReport } from "./text-report.ts";
+import { DEFAULT_FILE } from "../default-file.ts";
 
 interface Options {
   readonly format: Format;
@@ -22,7 +23,7 @@ const LARGEST_ORDER = 4;
 
 export const register: Register = (command, terminal) => {
   command
-    .argument("[file]", "fleet file, YAML or JSON", "holdfast.yaml")
+    .argument("[file]", "fleet file, YAML or JSON", DEFAULT_FILE)
     .addOption(
       new Option("--format <format>", "output format; sarif for code scanning, junit for pipelines, html for reading")
         .choices(formats)

@@ -4,12 +4,13 @@ import { makeFolder } from "../../adapters/system/index.ts";
 import { HoldfastError } from "../../base/index.ts";
 import type { Register } from "../command.ts";
 import { startingFile } from "./starting-file.ts";
+import { DEFAULT_FILE } from "../default-file.ts";
 
 export const register: Register = (command, terminal) => {
   command
     .argument("[dir]", "folder for holdfast.yaml; created if it doesn't exist", ".")
     .action(async (dir: string) => {
-      const file = join(dir, "holdfast.yaml");
+      const file = join(dir, DEFAULT_FILE);
       await write(dir, file);
       const { outColors: colors } = terminal;
       terminal.out(`${colors.green("✓")} wrote ${colors.bold(file)}\n\nNext:\n`);

@@ -12,6 +12,7 @@ import { supervise } from "./supervise.ts";
 import { upDetached } from "./up-detached.ts";
 import { upInForeground } from "./up-in-foreground.ts";
 import type { UpOptions } from "./up-options.ts";
+import { DEFAULT_FILE } from "../default-file.ts";
 
 export const register: Register = (command, terminal) => {
   command.addHelpText("after", "\nTo start: holdfast init, then holdfast lab up");
@@ -69,7 +70,7 @@ function formatOption(): Option {
 
 function registerUp(command: Command, terminal: Terminal): void {
   subcommand(command, "up", "start all sites of a fleet file, the witness, and the network between them")
-    .argument("[file]", "fleet file", "holdfast.yaml")
+    .argument("[file]", "fleet file", DEFAULT_FILE)
     .option("-d, --detach", "return when the lab is ready, and leave it running")
     .option("-p, --port <port>", "port on 127.0.0.1 that serves the application", parsePort, 8080)
     .option("--empty", "start only the clusters and the network, to deploy with `holdfast apply`")

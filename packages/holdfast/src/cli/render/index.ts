@@ -17,6 +17,7 @@ import { refuseOverwriting } from "./refuse-overwriting.ts";
 import { nextSteps, report, reportDiff } from "./report.ts";
 import { unifiedDiff } from "./unified-diff.ts";
 import { writable } from "./writable.ts";
+import { DEFAULT_FILE } from "../default-file.ts";
 
 interface Options {
   readonly out?: string;
@@ -28,8 +29,6 @@ interface Options {
   readonly force?: boolean;
   readonly format: "text" | "json";
 }
-
-const DEFAULT_FILE = "holdfast.yaml";
 
 export const register: Register = (command, terminal) => {
   command

@@ -9,6 +9,7 @@ import { serveChunks } from "./child.ts";
 import { simulateHere, simulateInChildren } from "./pool.ts";
 import { startStoreReconciler } from "./store-reconciler-program.ts";
 import { Summary } from "./summary.ts";
+import { DEFAULT_FILE } from "../default-file.ts";
 
 interface Options {
   readonly runs: number;
@@ -31,7 +32,7 @@ const JOBS_PER_PROCESSOR = 4;
 export function simulateCommand(startSiteOf: StartSiteOf): Register {
   return (command, terminal) => {
     command
-      .argument("[file]", "fleet file, YAML or JSON", "holdfast.yaml")
+      .argument("[file]", "fleet file, YAML or JSON", DEFAULT_FILE)
       .option("--runs <number>", "number of simulated runs", positive, 1000)
       .option("--seed <text>", "seed of the random failures; the same seed repeats the same runs", "1")
       .option("--from <number>", "number of the first run, to replay a single one", natural, 0)

@@ -1,8 +1,8 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { Ajv } from "ajv";
 import { close } from "./custom-resources.ts";
 import type { Validators } from "./custom-resources.ts";
+import { schemaCompiler } from "./schema-compiler.ts";
 
 interface OpenApiDocument {
   readonly components?: { readonly schemas: Readonly<Record<string, Schema>> };
@@ -24,13 +24,7 @@ export function apiObjectValidators(reference: string): Validators {
 let read: Validators | undefined;
 
 function readDocuments(reference: string): Validators {
-  const ajv = new Ajv({
-    strict: false,
-    allErrors: true,
-    validateFormats: false,
-    validateSchema: false,
-    code: { optimize: false },
-  });
+  const ajv = schemaCompiler();
   const folder = join(reference, "shared/reference/kubernetes-1.34/openapi-v3");
   const references = new Map<string, string>();
   for (const name of readdirSync(folder)) {

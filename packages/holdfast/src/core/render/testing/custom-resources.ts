@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Ajv } from "ajv";
 import type { ValidateFunction } from "ajv";
 import { parse } from "yaml";
 import { memoize } from "./memoize.ts";
+import { schemaCompiler } from "./schema-compiler.ts";
 
 /** Validators by `apiVersion kind`. */
 export interface Validators {
@@ -29,13 +29,7 @@ interface Schema {
 /** Reads a CustomResourceDefinition. Cached, because some have over a megabyte. */
 export const definitionIn = memoize((file: string) => parse(readFileSync(file, "utf8")) as Definition);
 
-const ajv = new Ajv({
-  strict: false,
-  allErrors: true,
-  validateFormats: false,
-  validateSchema: false,
-  code: { optimize: false },
-});
+const ajv = schemaCompiler();
 const compileOnce = memoize((schema: string) => ajv.compile(JSON.parse(schema) as object));
 
 /** Schemas from the CustomResourceDefinitions, with closed objects, because a server removes unknown fields. */

@@ -40,12 +40,9 @@ export const fleetFile = z
           .duration()
           .exactOptional()
           .meta({ description: "Recovery time objective: the longest acceptable outage after a site fails." }),
-        rpo: s
-          .duration()
-          .exactOptional()
-          .meta({
-            description: "Recovery point objective: the longest period of recent writes that may be lost; 0s for none.",
-          }),
+        rpo: s.duration().exactOptional().meta({
+          description: "Recovery point objective: the longest period of recent writes that may be lost; 0s for none.",
+        }),
       })
       .prefault({})
       .meta({

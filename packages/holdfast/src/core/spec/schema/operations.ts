@@ -86,12 +86,9 @@ export const registry = z
       })
       .meta({ description: "Registry with holdfast's own images." }),
     pullSecret: s.objectName().exactOptional().meta({ description: "Kubernetes Secret to pull images with." }),
-    kind: s
-      .choice(["azure-container-registry", "other"])
-      .prefault("other")
-      .meta({
-        description: "Type of registry. With Azure Container Registry, nodes can pull with the cluster's identity.",
-      }),
+    kind: s.choice(["azure-container-registry", "other"]).prefault("other").meta({
+      description: "Type of registry. With Azure Container Registry, nodes can pull with the cluster's identity.",
+    }),
     charts: s.url("oci|https").exactOptional().meta({ description: "Repository for Helm charts." }),
     images: z
       .strictObject({

@@ -87,8 +87,8 @@ function kubernetesConfig(fleet: Fleet, site: HubSite): ApiModel {
 }
 
 /**
- * With the Azure plugin, pods get addresses from the nodes' network. kube-proxy must know that range: it masquerades traffic from outside it, and
- * network policies need the source address.
+ * Sets the pods' address range. The Azure plugin takes pod addresses from the nodes' network. kube-proxy masquerades traffic from outside this range,
+ * so a wrong range would hide the source addresses that network policies match on.
  */
 function clusterSubnet(site: HubSite): ApiModel {
   const { cluster, network } = site;

@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { Ajv } from "ajv";
 import type { ValidateFunction } from "ajv";
 import { reference, referenceJson } from "../../../azure-stack-hub/testing/reference.ts";
+import { schemaCompiler } from "../../testing/schema-compiler.ts";
 
 type Schema = Readonly<Record<string, unknown>>;
 
@@ -18,14 +18,7 @@ const ENVELOPE = { condition: true, dependsOn: true, scope: true, location: true
 
 /** Maps `<lowercase type> <api version>` to a validator that also rejects unknown fields. */
 export function resourceValidators(): ReadonlyMap<string, ValidateFunction> {
-  const ajv = new Ajv({
-    strict: false,
-    allErrors: true,
-    validateFormats: false,
-    logger: false,
-    validateSchema: false,
-    code: { optimize: false },
-  });
+  const ajv = schemaCompiler({ logger: false });
   const documents = documentsIn("arm-schemas").filter(({ title }) => !title.startsWith("Template"));
   for (const document of documents) ajv.addSchema(closedDocument(document));
   const validators = new Map<string, ValidateFunction>();
