@@ -30,6 +30,8 @@ const SESSION_OPTIONS = [
   "-c documentdb.useFileBasedPersistedCursors=on",
   // Only a warning shows that no standby has confirmed a commit.
   "-c client_min_messages=warning",
+  // The first connection may stay idle, and its end counts as the loss of the primary.
+  "-c idle_session_timeout=0",
 ].join(" ");
 
 /** The connections to a server, which are closed together. */

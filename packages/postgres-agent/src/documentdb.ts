@@ -60,11 +60,11 @@ const CANCEL_MS = 200;
 
 /** Ends all cursors that have a file. `client` must be connected to the application's database. */
 export async function deleteCursorFiles(client: pg.Client): Promise<void> {
-  // A deleted file keeps growing while its query runs, and keeps its space until the query has ended.
+  await client.query("select documentdb_api_internal.cursor_directory_cleanup(0)");
+  // A deleted file keeps growing until its query ends. Cancel after the deletion, so that no such query is missed.
   const { rowCount } = await client.query(`select pg_cancel_backend(pid) from pg_stat_activity
     where application_name = 'mongodb-gateway' and state = 'active' and query like '%cursor_first_page%'`);
   if (rowCount !== 0) await sleep(CANCEL_MS);
-  await client.query("select documentdb_api_internal.cursor_directory_cleanup(0)");
 }
 
 /** Creates the extension and the gateway's functions in the application's database. Idempotent. */

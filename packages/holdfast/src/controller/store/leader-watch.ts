@@ -65,7 +65,11 @@ export class LeaderWatch {
     const isDue = elapsedMs(this.#seen.at, now) >= this.#settings.holdMs / 2;
     if (!isDue || this.#checkedTerm === term || !isBehind()) return false;
     // A follower's view of the database may be a second old.
-    if ((await this.#database.observe(signal)) !== undefined) this.#checkedTerm = term;
+    const { seenAt } = this.#database;
+    await this.#database.observe(signal);
+    // The request failed or timed out, so try again in the next pass.
+    if (this.#database.seenAt === seenAt) return false;
+    this.#checkedTerm = term;
     return isBehind();
   }
 }
