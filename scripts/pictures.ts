@@ -39,7 +39,7 @@ try {
   await page.waitForLoadState("networkidle");
   await page.screenshot({ path: `${images}page.png` });
   holdfast("lab", "kill", "seattle");
-  await untilScreen((screen) => /is answered by portland/.test(screen));
+  await untilScreen((screen) => /is served by portland/.test(screen));
   await sleep(4000);
   await picture(
     await browser.newPage({ deviceScaleFactor: 1.5 }),
