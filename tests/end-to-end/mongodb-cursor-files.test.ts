@@ -21,13 +21,14 @@ describe.skipIf(skipWithoutDocumentdb)("cursor files on a volume of 400 MB", () 
 
     // The agent looks once a second, so wait until it has seen each file.
     const oldest = await openCursor(25);
-    for (
-      let megabytes = 25;
-      megabytes < 400 && !servers.seattle.log.includes("files of open cursors");
-      megabytes += 25
-    ) {
+    for (let megabytes = 25; megabytes < 400; megabytes += 25) {
       const { freeBytes = 0 } = await servers.seattle.state();
-      await openCursor(25);
+      // The agent cancels the query that is running when it deletes the files.
+      await openCursor(25).catch(async (error: unknown) => {
+        expect(error).toMatchObject({ message: "canceling statement due to user request" });
+        await expect.poll(() => servers.seattle.log).toContain("files of open cursors");
+      });
+      if (servers.seattle.log.includes("files of open cursors")) break;
       await servers.seattle.until("it has measured", (state) => Math.abs((state.freeBytes ?? 0) - freeBytes) > 20e6);
     }
 

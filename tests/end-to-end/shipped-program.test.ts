@@ -44,7 +44,7 @@ function runShipped(argv: readonly string[]): Promise<Captured> {
 async function withFiles(running: Promise<Captured>) {
   const { exitCode, out: printed, err } = await running;
   // Only the speed of holdfast simulate differs.
-  const stdout = printed.replace(/"runsPerSecond": \d+|\d+ a second/, "");
+  const stdout = printed.replace(/"runsPerSecond": \d+|\d+ per second/, "");
   const files = readdirSync(out, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
