@@ -38,7 +38,7 @@ jobs:
           npm pkg set --workspace holdfast "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
           npm pack --workspace holdfast --pack-destination release
           node packages/holdfast/bin/holdfast.js images save release/holdfast-images.tar --registry "$IMAGE_REGISTRY"
-          # `holdfast images` can't assemble this image, because its programs come from Debian's packages.
+          # Built with Docker, because it needs Debian's packages and the runner has Ubuntu.
           docker build --file images/Dockerfile --target holdfast-documentdb --tag "$IMAGE_REGISTRY/holdfast-documentdb:${TAG#v}" .
           docker save --output release/holdfast-documentdb.tar "$IMAGE_REGISTRY/holdfast-documentdb:${TAG#v}"
           (cd release && sha256sum -- * > SHA256SUMS)

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { skipWithoutDocumentdb } from "./documentdb-servers.ts";
 import { Container } from "./images/container.ts";
 import { makeBases } from "./images/make-bases.ts";
 import { startRegistry } from "./images/registry.ts";
@@ -22,7 +23,8 @@ const run = promisify(execFile);
 
 const names = ["holdfast-controller", "holdfast-postgres", "holdfast-mongodb-gateway", "ratings-api", "ratings-web"];
 const ADDRESS = "127.181.0.1";
-const tls = makeTlsFiles([ADDRESS]);
+const DOCUMENTDB_ADDRESS = "127.181.0.2";
+const tls = makeTlsFiles([ADDRESS, DOCUMENTDB_ADDRESS]);
 
 interface Pushed {
   readonly images: readonly { readonly name: string; readonly digest: string }[];
@@ -64,7 +66,7 @@ suite("holdfast images", () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("pushes all images; another run has the same digests and nothing to send", async () => {
+  it("pushes the default images; another run has the same digests and nothing to send", async () => {
     const first = JSON.parse((await holdfast("push", "--format", "json")).stdout) as Pushed;
     expect(first.images.map(({ name }) => name)).toEqual(names);
     const again = await holdfast("push", "holdfast-controller");
@@ -85,24 +87,37 @@ suite("holdfast images", () => {
     await expect.poll(() => statusOf("http://127.181.0.1:3000/livez")).toBe(200);
   });
 
-  it("starts PostgreSQL, which makes its database and accepts writes", async () => {
-    const place = { DATA_DIR: "/data", NODE_NAME: "a", LISTEN_ADDRESS: ADDRESS };
-    await start("holdfast-postgres", {
-      ...place,
+  const startPrimary = async (image: string, host: string, options: object): Promise<void> => {
+    await start(image, {
+      DATA_DIR: "/data",
+      NODE_NAME: "a",
+      LISTEN_ADDRESS: host,
       DATABASE: "ratings",
       OWNER: "ratings",
+      DATABASE_OPTIONS: JSON.stringify(options),
       ...SECRETS,
       ...tlsEnvironment(tls),
     });
-    const order = { role: "primary", term: 1, syncStandbys: [], standbys: [] };
-    const agent = { host: ADDRESS, path: "/v1/desired", method: "PUT", ca: tls.authorities };
-    const statusOfOrder = () =>
-      callAgent(agent, SECRETS.AGENT_TOKEN, order).then(
+    const desired = { role: "primary", term: 1, syncStandbys: [], standbys: [] };
+    const agent = { host, path: "/v1/desired", method: "PUT", ca: tls.authorities };
+    const send = () =>
+      callAgent(agent, SECRETS.AGENT_TOKEN, desired).then(
         ({ status }) => status,
         () => 0,
       );
-    await expect.poll(statusOfOrder).toBe(202);
-    await expect.poll(writesAreAccepted).toBe(true);
+    await expect.poll(send).toBe(202);
+  };
+
+  it("starts PostgreSQL, which makes its database and accepts writes", async () => {
+    await startPrimary("holdfast-postgres", ADDRESS, {});
+    await expect.poll(() => succeeds(ADDRESS, "create table written (here int)")).toBe(true);
+  });
+
+  it.skipIf(skipWithoutDocumentdb)("starts DocumentDB, which stores a document", async () => {
+    await holdfast("push", "holdfast-documentdb");
+    await startPrimary("holdfast-documentdb", DOCUMENTDB_ADDRESS, { documentdb: true });
+    const insert = `select documentdb_api.insert_one('shop', 'items', '{"name": "tea"}')`;
+    await expect.poll(() => succeeds(DOCUMENTDB_ADDRESS, insert)).toBe(true);
   });
 
   it("starts the controller, which asks for what a pod would give it", async () => {
@@ -119,13 +134,13 @@ function statusOf(url: string): Promise<number> {
   );
 }
 
-async function writesAreAccepted(): Promise<boolean> {
+async function succeeds(host: string, statement: string): Promise<boolean> {
   const login = { user: "ratings", password: SECRETS.OWNER_PASSWORD, database: "ratings" };
-  const client = new pg.Client({ host: ADDRESS, ...login, ssl: { ca: tls.authorities } });
+  const client = new pg.Client({ host, ...login, ssl: { ca: tls.authorities } });
   client.on("error", () => undefined);
   try {
     await client.connect();
-    await client.query("create table written (here int)");
+    await client.query(statement);
     return true;
   } catch {
     return false;

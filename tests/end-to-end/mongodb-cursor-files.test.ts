@@ -17,19 +17,20 @@ describe.skipIf(skipWithoutDocumentdb)("cursor files on a volume of 400 MB", () 
       await cursor.next();
       return cursor;
     };
+    const { freeBytes: freeAtStart = 0 } = await servers.seattle.state();
     await expect(openCursor(40)).rejects.toThrow("exceeded the limit 32 MB");
 
     // The agent looks once a second, so wait until it has seen each file.
     const oldest = await openCursor(25);
-    for (let megabytes = 25; megabytes < 400; megabytes += 25) {
-      const { freeBytes = 0 } = await servers.seattle.state();
+    const areDeleted = () => servers.seattle.log.includes("files of open cursors");
+    for (let megabytes = 50; megabytes < 400 && !areDeleted(); megabytes += 25) {
       // The agent cancels the query that is running when it deletes the files.
       await openCursor(25).catch(async (error: unknown) => {
         expect(error).toMatchObject({ message: "canceling statement due to user request" });
-        await expect.poll(() => servers.seattle.log).toContain("files of open cursors");
+        await expect.poll(areDeleted).toBe(true);
       });
-      if (servers.seattle.log.includes("files of open cursors")) break;
-      await servers.seattle.until("it has measured", (state) => Math.abs((state.freeBytes ?? 0) - freeBytes) > 20e6);
+      const expectedFree = freeAtStart - (megabytes - 10) * 1e6;
+      await servers.seattle.until("it has measured", ({ freeBytes = 0 }) => freeBytes < expectedFree || areDeleted());
     }
 
     await expect(oldest.next()).rejects.toMatchObject({ code: 43 });

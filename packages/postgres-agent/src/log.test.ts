@@ -24,6 +24,19 @@ describe("ServerLog", () => {
     ]);
   });
 
+  it("names the setting that keeps the server from starting", () => {
+    const { log, lines } = capture();
+    log.take('2026-12-26 02:36:17.990 GMT [391] LOG:  could not open directory "/usr/share/zoneinfo": No such file', 0);
+    log.take('2026-12-26 02:36:17.990 GMT [391] LOG:  invalid value for parameter "TimeZone": "UTC"', 0);
+    log.take('2026-12-26 02:36:17.991 GMT [391] FATAL:  configuration file "postgresql.conf" contains errors', 0);
+    expect(lines()).toEqual([
+      'could not open directory "/usr/share/zoneinfo": No such file',
+      'invalid value for parameter "TimeZone": "UTC"',
+      'configuration file "postgresql.conf" contains errors',
+    ]);
+    expect(log.takeExitReason()).toBe('configuration file "…" contains errors');
+  });
+
   it("returns the server's last message without names, and ignores messages of sessions", () => {
     const { log } = capture();
     expect(log.takeExitReason()).toBe("");

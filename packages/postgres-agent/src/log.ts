@@ -19,6 +19,13 @@ const EXIT_REASON =
   /^(could not (?!connect|receive|send|accept|translate|start WAL)|required WAL|requested|recovery |WAL |hot standby |data directory|database files|configuration file|lock file|pre-existing shared)/;
 const EXIT_REASON_LENGTH_MAX = 120;
 
+/** PostgreSQL reports a wrong setting with the severity LOG. The FATAL error that follows doesn't name the setting. */
+const WRONG_SETTING =
+  /^(invalid value for parameter|unrecognized configuration parameter|could not open directory|.* is outside the valid range for parameter)/;
+
+/** Until the server has read `log_line_prefix`, its lines start with the time and the process ID. */
+const LINE = /^(?:\d{4}-[^[]* \[\d+\] )?([A-Z]+\d?):\s+(.*)$/;
+
 /**
  * Converts PostgreSQL's messages ("LOG:  database system was shut down at ...") to lines of this log. Ignores continuation lines, which start with a tab.
  * Limits repeated messages to one per minute, because a standby without its upstream logs an error ten times a second.
@@ -33,7 +40,7 @@ export class ServerLog {
   }
 
   take(line: string, now: number): void {
-    const [, severity, message] = /^([A-Z]+\d?):\s+(.*)$/.exec(line) ?? [];
+    const [, severity, message] = LINE.exec(line) ?? [];
     if (severity === undefined || message === undefined) return;
     if (severity === "PANIC" || (severity === "FATAL" && EXIT_REASON.test(message))) this.#exitReason = message;
     const last = this.#loggedAt.get(message);
@@ -43,8 +50,9 @@ export class ServerLog {
     if (this.#loggedAt.size > RECENT_MESSAGES_MAX && oldest !== undefined) this.#loggedAt.delete(oldest);
 
     const fields = { source: "postgresql", severity };
+    const isRoutine = severity === "LOG" && !WRONG_SETTING.test(message);
     // Our own connections are refused while the server starts. The reported state shows that already.
-    if (severity === "LOG" || message.startsWith("the database system is")) this.#log.debug(fields, message);
+    if (isRoutine || message.startsWith("the database system is")) this.#log.debug(fields, message);
     else if (severity === "PANIC") this.#log.error(fields, message);
     else this.#log.warn(fields, message);
   }

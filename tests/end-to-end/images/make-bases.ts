@@ -21,6 +21,8 @@ export async function makeBases(folder: string): Promise<readonly string[]> {
   await makeBase(node, [
     fileAt(realpathSync(process.execPath), "usr/local/bin/node"),
     ...librariesOf(process.execPath),
+    // Debian's PostgreSQL uses the system's time zones.
+    fileAt("/usr/share/zoneinfo/UTC", "usr/share/zoneinfo/UTC"),
   ]);
   const { files, program } = postgresql();
   await makeBase(postgres, [...files, ...librariesOf(process.execPath), ...librariesOf(program)]);

@@ -1,5 +1,6 @@
 import { version } from "../base/index.ts";
 import type { BaseImage } from "./base-image.ts";
+import { DOCUMENTDB_ENVIRONMENT } from "./documentdb.ts";
 import { listParts } from "./list-parts.ts";
 import type { PlatformImage } from "./list-parts.ts";
 import type { Layer } from "./layer.ts";
@@ -36,7 +37,11 @@ export function buildPlatform(recipe: Recipe, base: BaseImage, platform: Platfor
     created: CREATED,
     config: {
       User: USER,
-      Env: [...(base.config.config?.Env ?? []), "NODE_ENV=production"],
+      Env: [
+        ...(base.config.config?.Env ?? []),
+        "NODE_ENV=production",
+        ...(recipe.documentdb === true ? [DOCUMENTDB_ENVIRONMENT] : []),
+      ],
       Entrypoint: ["node", `/app/${recipe.program}.js`],
       WorkingDir: "/app",
       ExposedPorts: Object.fromEntries(recipe.ports.map((port) => [port, {}])),

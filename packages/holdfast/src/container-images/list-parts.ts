@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { version } from "../base/index.ts";
 import type { BaseImage } from "./base-image.ts";
+import type { DebianPackage } from "./documentdb.ts";
 import type { Artifact, Platform } from "./oci.ts";
 import type { Recipe } from "./recipes.ts";
 
@@ -9,6 +10,8 @@ import type { Recipe } from "./recipes.ts";
 export interface PlatformImage {
   readonly platform: Platform;
   readonly bases: readonly BaseImage[];
+  /** Packages that holdfast adds to the base. */
+  readonly debianPackages: readonly DebianPackage[];
   readonly artifact: Artifact;
 }
 
@@ -18,8 +21,8 @@ interface Package {
   readonly license?: string;
 }
 
-/** Returns an image's software bill of materials as CycloneDX 1.6. It lists the bundled npm packages and the base images, but not their contents. */
-export function listParts(recipe: Recipe, { bases, artifact }: PlatformImage, dist: string): object {
+/** Returns an image's software bill of materials as CycloneDX 1.6. It lists the packages that holdfast adds, and the base images without their contents. */
+export function listParts(recipe: Recipe, { bases, debianPackages, artifact }: PlatformImage, dist: string): object {
   const bundled = JSON.parse(readFileSync(join(dist, "packages.json"), "utf8")) as Record<string, readonly Package[]>;
   return {
     bomFormat: "CycloneDX",
@@ -39,6 +42,12 @@ export function listParts(recipe: Recipe, { bases, artifact }: PlatformImage, di
         type: "container",
         name,
         hashes: [{ alg: "SHA-256", content: digest.replace("sha256:", "") }],
+      })),
+      ...debianPackages.map(({ name, version, architecture }) => ({
+        type: "library",
+        name,
+        version,
+        purl: `pkg:deb/debian/${name}@${encodeURIComponent(version)}?arch=${architecture}`,
       })),
       ...(bundled[recipe.program] ?? []).map(({ name, version, license }) => ({
         type: "library",

@@ -21,6 +21,8 @@ export interface Recipe {
   readonly chunks?: string;
   /** True if the image is based on PostgreSQL, with Node.js copied from the Node.js base image. */
   readonly postgresql?: true;
+  /** True if the image contains PostgreSQL with DocumentDB. It is only built on request, because that has to be installed first. */
+  readonly documentdb?: true;
 }
 
 export const recipes: readonly Recipe[] = [
@@ -37,6 +39,14 @@ export const recipes: readonly Recipe[] = [
     ports: ["5432/tcp", "8432/tcp", "9000/tcp"],
     chunks: "postgres-agent-",
     postgresql: true,
+  },
+  {
+    name: "holdfast-documentdb",
+    title: "A PostgreSQL server with DocumentDB and holdfast's agent",
+    program: "postgres-agent",
+    ports: ["5432/tcp", "8432/tcp", "9000/tcp"],
+    chunks: "postgres-agent-",
+    documentdb: true,
   },
   {
     name: "holdfast-mongodb-gateway",
@@ -60,7 +70,7 @@ export const recipes: readonly Recipe[] = [
   },
 ];
 
-/** Returns the files that an image adds to its base, except Node.js. */
+/** Returns the files that an image adds to its base, except Node.js and DocumentDB. */
 export function filesOf({ program, folder, chunks }: Recipe, dist: string): readonly LayerFile[] {
   return [
     // Makes Node load the bundles as ES modules.

@@ -2,6 +2,7 @@ export { ago, bytes } from "./amounts.ts";
 export { LabClient } from "./control-client.ts";
 export type { LabVerb } from "./control-server.ts";
 export { installDocumentdb } from "./documentdb/install.ts";
+export { findDocumentdbPackages } from "./documentdb/installed.ts";
 export { fleetInLab } from "./lab-fleet.ts";
 export type { FleetInLab } from "./lab-fleet.ts";
 export { ownCommand } from "./own-command.ts";

@@ -13,7 +13,7 @@ import {
   saveImages,
 } from "../../container-images/index.ts";
 import type { Assembly, NamedImage, Platform, Recipe } from "../../container-images/index.ts";
-import { distFolder } from "../../lab/index.ts";
+import { distFolder, findDocumentdbPackages } from "../../lab/index.ts";
 import type { Register } from "../command.ts";
 import { formatOption } from "../format-option.ts";
 import type { Terminal } from "../terminal.ts";
@@ -34,7 +34,8 @@ export const register: Register = (command, terminal) => {
     "after",
     `
 Builds the images from this installation and a base image with Node.js. Docker isn't needed.
-${recipes.map(({ name, title }) => `  ${name.padEnd(20)} ${title}`).join("\n")}
+${recipes.map(({ name, title }) => `  ${name.padEnd(25)} ${title}`).join("\n")}
+holdfast-documentdb is only built if you name it. Run holdfast lab install documentdb first.
 Credentials are read from ~/.docker/config.json (docker login, az acr login), proxies from HTTPS_PROXY, your own CA from NODE_EXTRA_CA_CERTS.`,
   );
   shared(
@@ -111,6 +112,7 @@ function assembly({ base, postgresBase, platform, plainHttp = false }: Options):
   return {
     base: imageSource(base, { plainHttp }),
     postgresBase: imageSource(postgresBase, { plainHttp }),
+    documentdb: findDocumentdbPackages(process.env),
     platforms: platform,
     dist: distFolder(),
   };
@@ -126,7 +128,7 @@ function chosen(names: readonly string[]): readonly Recipe[] {
         hint: `Available images: ${recipes.map(({ name }) => name).join(", ")}.`,
       },
     ]);
-  return names.length === 0 ? recipes : recipes.filter(({ name }) => names.includes(name));
+  return recipes.filter(({ name, documentdb }) => (names.length === 0 ? documentdb !== true : names.includes(name)));
 }
 
 function parsePlatforms(text: string): readonly Platform[] {

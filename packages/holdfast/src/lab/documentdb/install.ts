@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { HoldfastError } from "../../base/index.ts";
 import { aptConfiguration, findMirror } from "./apt.ts";
-import { BIN, documentdbFolder, findDocumentdb } from "./installed.ts";
+import { BIN, PACKAGE_LIST, documentdbFolder, findDocumentdb } from "./installed.ts";
 
 const run = promisify(execFile);
 /** Maximum output of `dpkg-deb` and the loader, in bytes. */
@@ -110,6 +110,7 @@ async function unpack(archives: string, root: string): Promise<void> {
     if (wanted.every((name) => unpacked.has(name))) throw new Error(`no package contains ${missing.join(", ")}`);
     for (const name of wanted) await unpackOne(name);
   }
+  await writeFile(join(root, PACKAGE_LIST), `${[...unpacked].sort().join("\n")}\n`);
 }
 
 const UNPACK =
