@@ -18,8 +18,8 @@ export class TimelineEnded extends Error {}
 const QUEUED_BYTES_MAX = 4 * 1024 * 1024;
 const REPORT_MS = 1_000;
 
-/** The types of `pg` lack this method. */
-type CopyConnection = Connection & { sendCopyFromChunk(chunk: Buffer): void };
+/** The types of `pg` lack these methods. */
+type CopyConnection = Connection & { sendCopyFromChunk(chunk: Buffer): void; endCopyFrom(): void };
 
 /**
  * Receives WAL through a replication slot, like `pg_basebackup -X stream` and `pg_receivewal`. Reports its progress every second, so that the server can
@@ -31,6 +31,7 @@ export class WalStream {
   readonly #slot: string;
   readonly #from: WalPoint;
   #fail: (error: Error) => void = () => undefined;
+  /** Undefined before and after the copy. */
   #connection: CopyConnection | undefined;
   #timer: NodeJS.Timeout | undefined;
   #work: Promise<void>;
@@ -71,10 +72,13 @@ export class WalStream {
 
   submit(connection: Connection): void {
     this.#connection = connection as CopyConnection;
-    // Without a response, the server would wait forever for the end of the copy. Write the received WAL first, or every retry would stop at the same segment.
-    connection.once("copyDone", () =>
-      this.#enqueue(() => this.#fail(new TimelineEnded("WAL stream: the timeline ended"))),
-    );
+    connection.once("copyDone", () => {
+      // Respond at once: the server uses a whole core while it waits, and the sink's target may be the site that was just lost.
+      this.#connection?.endCopyFrom();
+      this.#connection = undefined;
+      // Write the received WAL first, or every retry would stop at the same segment.
+      this.#enqueue(() => this.#fail(new TimelineEnded("WAL stream: the timeline ended")));
+    });
     const { position, timeline } = this.#from;
     connection.query(`START_REPLICATION SLOT "${this.#slot}" PHYSICAL ${formatLsn(position)} TIMELINE ${timeline}`);
   }
@@ -113,7 +117,7 @@ export class WalStream {
   }
 
   handleReadyForQuery(): void {
-    this.#fail(new Error("WAL stream: the server ended it early"));
+    if (this.#connection !== undefined) this.#fail(new Error("WAL stream: the server ended it early"));
   }
 
   handleError(error: Error): void {

@@ -3,10 +3,10 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import type { IncomingMessage } from "node:http";
 import { get } from "node:https";
-import type { AddressInfo } from "node:net";
+import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { makeTlsFiles } from "../../testing/tls-files.ts";
 import { FolderTarget } from "./folder-target.ts";
 import type { BackupTarget } from "./target.ts";
@@ -44,7 +44,7 @@ async function openVolume(key = "secret", files = makeTlsFiles([serverName])) {
     serverName,
     authorities: () => tls.trusted,
     key,
-    timeoutMs: 10_000,
+    timeoutMs: 300_000,
   });
   const closeAll = async () => {
     server.close();
@@ -91,6 +91,15 @@ describe("the connection to a volume at another site", () => {
     const { target, close } = await openVolume("secret", makeTlsFiles(["boise.db.holdfast.internal", "127.0.0.1"]));
     await expect(target.list("", signal)).rejects.toThrow("is not in the cert's altnames");
     await close();
+  });
+
+  it("is given up when it is silent, long before the request's timeout", async () => {
+    const silent = createServer((socket) => socket.on("error", () => undefined).resume()).listen(0, "127.0.0.1");
+    onTestFinished(() => void silent.close());
+    await once(silent, "listening");
+    const { port } = silent.address() as AddressInfo;
+    const location = { host: "127.0.0.1", port, serverName, authorities: () => "", key: "secret", timeoutMs: 3_000 };
+    await expect(new VolumeTarget(location).list("", signal)).rejects.toThrow("it doesn't respond");
   });
 
   it("is refused without TLS", async () => {

@@ -1,7 +1,7 @@
 import { lookup } from "node:dns/promises";
 import { request } from "node:https";
 import { signRequest } from "./signature.ts";
-import type { BackupTarget, StoredObject } from "./target.ts";
+import { silenceLimitMs, type BackupTarget, type StoredObject } from "./target.ts";
 import { OBJECTS_PATH } from "./volume-server.ts";
 
 export interface VolumeLocation {
@@ -62,6 +62,7 @@ export class VolumeTarget implements BackupTarget {
             "content-length": content.length,
             date: new Date().toUTCString(),
           },
+          timeout: silenceLimitMs(timeoutMs),
           signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
         },
         (response) => {
@@ -76,6 +77,7 @@ export class VolumeTarget implements BackupTarget {
           });
         },
       );
+      sent.on("timeout", () => sent.destroy(new Error("it doesn't respond")));
       sent.on("error", (cause) =>
         reject(new Error(`the request to the backup volume at ${host} failed: ${cause.message}`, { cause })),
       );
