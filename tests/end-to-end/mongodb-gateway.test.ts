@@ -1,6 +1,6 @@
 import net from "node:net";
 import tls from "node:tls";
-import { Long, MongoClient, type ClientSession, type Document } from "mongodb";
+import { BSONRegExp, Long, MongoClient, type ClientSession, type Document } from "mongodb";
 import { pino } from "pino";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { randomId } from "../../apps/ratings-api/src/ids.ts";
@@ -93,6 +93,15 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     await expect(open().db().command({ getMore: id, collection: "numbers" })).rejects.toMatchObject({ code: 43 });
   });
 
+  it("limits further pages to about 1 MB, so that large results don't exhaust its memory", async () => {
+    const texts = open().db().collection("texts");
+    await texts.insertMany(Array.from({ length: 500 }, () => ({ text: "x".repeat(10_000) })));
+    const cursor = texts.find();
+    const pages: number[] = [];
+    while (await cursor.hasNext()) pages.push(cursor.readBufferedDocuments().length);
+    expect(pages).toEqual([101, 100, 100, 100, 99]);
+  });
+
   it("lets the server's cleanup job keep the files of cursors for 10 minutes", async () => {
     const rows = await servers.seattle.query(
       "select current_setting('documentdb.defaultCursorExpiryTimeLimitSeconds') as seconds",
@@ -156,6 +165,12 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     expect(await notes.findOneAndUpdate({}, { $set: { writeErrors: 1 } }, options)).toMatchObject({ writeErrors: 1 });
   });
 
+  it("accepts regular expressions that JavaScript can't compile", async () => {
+    const people = open().db().collection("people");
+    await people.insertOne({ name: "Smith" });
+    expect(await people.countDocuments({ name: new BSONRegExp("(?i)smith") })).toBe(1);
+  });
+
   describe("an open transaction", () => {
     const CONNECTIONS = "select from pg_stat_activity where application_name = 'mongodb-gateway'";
     const WRITING = `${CONNECTIONS} and backend_xid is not null`;
@@ -185,6 +200,34 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
       for (const { value } of connect.mock.results) (value as tls.TLSSocket).destroy();
       connect.mockRestore();
       await until(WRITING, 0);
+    });
+
+    it("can't create an index, which would outlast a rollback", async () => {
+      const client = open();
+      const session = await begin(client);
+      await expect(client.db().collection("stock").createIndex({ n: 1 }, { session })).rejects.toMatchObject({
+        code: 263,
+      });
+      await until(WRITING, 0);
+    });
+
+    it("ends if the application disconnects during a long query", async () => {
+      const connect = vi.spyOn(tls, "connect");
+      const client = open();
+      const session = await begin(client);
+      const multiply = [{ $addFields: { n: { $range: [0, 1000] } } }, { $unwind: "$n" }];
+      const endless = [...multiply, ...multiply, ...multiply, ...multiply, { $count: "n" }];
+      const counted = client
+        .db()
+        .collection("stock")
+        .aggregate(endless, { session })
+        .toArray()
+        .catch(() => undefined);
+      await until(`${WRITING} and state = 'active' and query like '%aggregate%'`, 1);
+      for (const { value } of connect.mock.results) (value as tls.TLSSocket).end();
+      connect.mockRestore();
+      await until(WRITING, 0);
+      await counted;
     });
 
     it("ends if the application disconnects while one of its statements waits", async () => {

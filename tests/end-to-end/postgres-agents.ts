@@ -27,8 +27,8 @@ const bundle =
 export class AgentFleet {
   readonly folder = mkdtempSync(join(tmpdir(), "postgres-agents-"));
   readonly #agents: AgentProcess[] = [];
-  /** Test files that run at the same time have different pool IDs. Labs use 127.20 to 127.99. */
-  readonly #network = `127.170.${process.env["VITEST_POOL_ID"] ?? "0"}`;
+  /** Test files that run at the same time have different process IDs, but may have the same VITEST_POOL_ID. Labs use 127.20 to 127.99. */
+  readonly #network = `127.${200 + ((process.pid >> 8) % 32)}.${process.pid % 256}`;
   /** An unused address that the certificate covers. */
   readonly serviceAddress = `${this.#network}.6`;
   /** One certificate for all agents, which the tests reach by address. */

@@ -1,6 +1,6 @@
 import { ObjectId, serialize } from "bson";
 import type pg from "pg";
-import { Cursors } from "./cursors.ts";
+import { batchSizeAfter, Cursors } from "./cursors.ts";
 import { throwIfConflict, translateWriteErrors } from "./errors.ts";
 import type { Request } from "./messages.ts";
 import type { Connection } from "./connection.ts";
@@ -58,9 +58,10 @@ export class Backend {
     const [row] = await this.query<Page>(query);
     if (row === undefined) return OK;
     const id = cursor ?? BigInt(row.cursorid ?? 0);
-    if (row.continuation === null) this.cursors.finish(id);
-    else this.cursors.keep(id, { database, continuation: row.continuation }, performance.now());
-    return row.page;
+    const { page, continuation } = row;
+    if (continuation === null) this.cursors.finish(id);
+    else this.cursors.keep(id, { database, continuation, batchSizeMax: batchSizeAfter(page) }, performance.now());
+    return page;
   }
 
   /** Doesn't wait, because the client's own transaction may hold the last connection. After a failure, the server deletes the files when they expire. */

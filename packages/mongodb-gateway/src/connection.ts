@@ -33,6 +33,10 @@ export class Connection extends pg.Client {
     });
   }
 
+  get isBusy(): boolean {
+    return this.#running !== undefined;
+  }
+
   /** Throws PostgreSQL's error, or Unconfirmed. */
   async run<Row extends pg.QueryResultRow>(query: pg.QueryConfig): Promise<readonly Row[]> {
     const before = this.#unconfirmed;

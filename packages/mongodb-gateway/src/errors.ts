@@ -132,7 +132,7 @@ export function decodeCode(encoded: number): CodeName {
 /** Converts the codes in the `writeErrors` of a response to MongoDB's; returns the same bytes if there are none. */
 export function translateWriteErrors(answer: Uint8Array, namespace: string): Uint8Array {
   if (!Buffer.from(answer.buffer, answer.byteOffset, answer.byteLength).includes("writeErrors")) return answer;
-  const document = deserialize(answer, { promoteValues: false });
+  const document = deserialize(answer, { promoteValues: false, bsonRegExp: true });
   // findAndModify returns a user's document, which may contain the word.
   if (document["writeErrors"] === undefined) return answer;
   for (const error of document["writeErrors"] as { code: Int32; errmsg: string }[]) {

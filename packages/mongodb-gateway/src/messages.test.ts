@@ -58,7 +58,7 @@ describe("MongoDB's messages", () => {
   });
 
   it("are answered with the number of the question", () => {
-    const reply = encodeReply({ id: 7, legacy: false }, serialize({ ok: 1 }));
+    const reply = Buffer.concat(encodeReply({ id: 7, legacy: false }, serialize({ ok: 1 })));
     expect([reply.readInt32LE(0), reply.readInt32LE(8), reply.readInt32LE(12)]).toEqual([reply.length, 7, 2013]);
     expect(deserialize(reply.subarray(21))).toEqual({ ok: 1 });
   });

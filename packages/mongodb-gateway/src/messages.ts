@@ -8,6 +8,7 @@ const OP_REPLY = 1;
 const OP_QUERY = 2004;
 const OP_MSG = 2013;
 const HEADER_BYTES = 16;
+const LENGTH_BYTES = 4;
 export const MESSAGE_BYTES_MAX = 48_000_000;
 
 const CHECKSUM_PRESENT = 1;
@@ -40,23 +41,28 @@ export interface Request {
 
 /** Splits a stream into whole messages. */
 export class MessageSplitter {
-  #rest: readonly Buffer[] = [];
-  #length = 0;
+  /** The incomplete message. It has 4 bytes until its length is known. */
+  #message = Buffer.alloc(LENGTH_BYTES);
+  #filled = 0;
 
   push(chunk: Buffer, bytesMax = MESSAGE_BYTES_MAX): readonly Buffer[] {
-    this.#rest = [...this.#rest, chunk];
-    this.#length += chunk.length;
     const messages: Buffer[] = [];
-    while (this.#length >= HEADER_BYTES) {
-      const [first = Buffer.alloc(0)] = this.#rest;
-      const length = (first.length >= 4 ? first : Buffer.concat(this.#rest)).readInt32LE(0);
-      if (length < HEADER_BYTES || length > bytesMax)
-        throw new ProtocolError(`invalid message length: ${length} bytes`);
-      if (this.#length < length) break;
-      const whole = this.#rest.length === 1 ? first : Buffer.concat(this.#rest);
-      messages.push(whole.subarray(0, length));
-      this.#rest = whole.length === length ? [] : [whole.subarray(length)];
-      this.#length -= length;
+    for (let at = 0; at < chunk.length;) {
+      const copied = chunk.copy(this.#message, this.#filled, at);
+      at += copied;
+      this.#filled += copied;
+      if (this.#filled < this.#message.length) break;
+      if (this.#filled === LENGTH_BYTES) {
+        const length = this.#message.readInt32LE(0);
+        if (length < HEADER_BYTES || length > bytesMax)
+          throw new ProtocolError(`invalid message length: ${length} bytes`);
+        this.#message = Buffer.allocUnsafe(length);
+        this.#message.writeInt32LE(length);
+      } else {
+        messages.push(this.#message);
+        this.#message = Buffer.alloc(LENGTH_BYTES);
+        this.#filled = 0;
+      }
     }
     return messages;
   }
@@ -115,7 +121,8 @@ function describe(
   id: number,
   bytes: Buffer,
 ): Pick<Request, "id" | "name" | "nameAsSent" | "database" | "command" | "bytes"> {
-  const command = deserialize(bytes, { useBigInt64: true });
+  // JavaScript can't compile every regular expression that MongoDB accepts.
+  const command = deserialize(bytes, { useBigInt64: true, bsonRegExp: true });
   const [nameAsSent = ""] = Object.keys(command);
   const database: unknown = command["$db"];
   return {
@@ -128,13 +135,16 @@ function describe(
   };
 }
 
-/** `body` is a document in BSON. */
-export function encodeReply({ id, legacy }: Pick<Request, "id" | "legacy">, body: Uint8Array): Buffer {
+/** `body` is a document in BSON. Returns the header and the body, which may be too large to copy. */
+export function encodeReply(
+  { id, legacy }: Pick<Request, "id" | "legacy">,
+  body: Uint8Array,
+): readonly [Buffer, Uint8Array] {
   const header = Buffer.alloc(legacy ? HEADER_BYTES + 20 : HEADER_BYTES + 5);
   header.writeInt32LE(header.length + body.length, 0);
   header.writeInt32LE(id, 8);
   header.writeInt32LE(legacy ? OP_REPLY : OP_MSG, 12);
   // A legacy reply has flags, a cursor and a position (all zero), and the number of documents.
   if (legacy) header.writeInt32LE(1, HEADER_BYTES + 16);
-  return Buffer.concat([header, body]);
+  return [header, body];
 }

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { deserialize, type Document } from "bson";
+import { deserialize, serialize, type Document } from "bson";
 import type { Backend } from "./backend.ts";
 import type { OwnCommand } from "./commands.ts";
 import { CommandError, decodeCode } from "./errors.ts";
@@ -47,10 +47,13 @@ export const ownCommands: Readonly<
 
   getmore: async ({ request, backend, transaction }) => {
     const id = request.command["getMore"] as bigint;
-    const { database, continuation } = backend.cursors.find(id);
+    const { database, continuation, batchSizeMax = Infinity } = backend.cursors.find(id);
+    // A batch size of 0 means no limit.
+    const isTooLarge = (Number(request.command["batchSize"]) || Infinity) > batchSizeMax;
+    const command = isTooLarge ? serialize({ ...request.command, batchSize: batchSizeMax }) : request.bytes;
     const query = {
       text: "select cursorpage::bytea as page, continuation::bytea from documentdb_api.cursor_get_more($1, $2, $3)",
-      values: [database, request.bytes, continuation],
+      values: [database, command, continuation],
       transaction,
       repeatable: true,
     };
@@ -119,7 +122,11 @@ function hello({ request: { command, name }, backend }: Asked): Document {
 }
 
 /** The database builds indexes in the background, but MongoDB responds only when they are ready. */
-async function createIndexes({ request, backend }: Asked): Promise<Document> {
+async function createIndexes({ request, backend, transaction }: Asked): Promise<Document> {
+  if (transaction !== undefined) {
+    backend.transactions.abort(transaction);
+    throw new CommandError("OperationNotSupportedInTransaction", "createIndexes can't run in a transaction");
+  }
   const begun = {
     text: "select retval::bytea as answer, requests::bytea from documentdb_api.create_indexes_background($1, $2)",
     values: [request.database, request.bytes],

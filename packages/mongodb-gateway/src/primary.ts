@@ -32,6 +32,8 @@ const SESSION_OPTIONS = [
   "-c client_min_messages=warning",
   // The first connection may stay idle, and its end counts as the loss of the primary.
   "-c idle_session_timeout=0",
+  // Stops a running statement when its connection is closed.
+  "-c client_connection_check_interval=1000",
 ].join(" ");
 
 /** The connections to a server, which are closed together. */
@@ -95,7 +97,8 @@ export class Primary {
     work: (connection: Connection) => Promise<T>,
     { repeatable, isBrief }: { repeatable: boolean; isBrief: boolean },
   ): Promise<CheckedOut & { readonly result: T }> {
-    const deadline = performance.now() + this.#settings.waitMs;
+    let deadline = performance.now() + this.#settings.waitMs;
+    let wasInterrupted = false;
     for (let pause = PAUSE_MS.first; ; pause = Math.min(2 * pause, PAUSE_MS.last)) {
       try {
         const { connection, release } = await this.#checkOut(isBrief);
@@ -109,6 +112,11 @@ export class Primary {
           error instanceof NoConnection || (error as { cause?: { code?: unknown } }).cause?.code === READ_ONLY;
         const mayRepeat = isUnsent || (repeatable && error instanceof Unconfirmed);
         if (!mayRepeat || this.#ended.signal.aborted) throw error;
+        // A long command may have used up the time before the primary was lost.
+        if (error instanceof Unconfirmed && !wasInterrupted) {
+          wasInterrupted = true;
+          deadline = performance.now() + this.#settings.waitMs;
+        }
         if (performance.now() + pause > deadline) {
           const { message, cause } = error as Error;
           this.#log.warn(

@@ -22,6 +22,8 @@ const GRACE_MS = 5_000;
 const FIRST_COMMAND_MS = 10_000;
 /** How long it may take for each further command until it logs in. Drivers' monitoring connections never log in, and send `hello` every 10 s by default. */
 const NEXT_COMMAND_MS = 120_000;
+/** Limits the memory that clients without a password can use. */
+const ANONYMOUS_MAX = 1_000;
 
 /** Accepts connections of MongoDB clients. */
 export class Gateway {
@@ -72,7 +74,7 @@ export class Gateway {
   async #accept(socket: Socket): Promise<void> {
     // Errors end the loop below. This listener catches those that occur outside it.
     socket.on("error", () => undefined);
-    if (this.#sockets.size >= this.#options.connectionsMax) {
+    if (this.#sockets.size >= this.#options.connectionsMax || this.#anonymous.size >= ANONYMOUS_MAX) {
       // Otherwise clients without a password could lock out all others. If all have logged in, the new one is refused.
       const [evicted = socket] = this.#anonymous.keys();
       this.#drop(evicted);
@@ -89,6 +91,8 @@ export class Gateway {
         stream = new TLSSocket(socket, { isServer: true, secureContext: this.#certificate });
       else if (isEncrypted || this.#options.requiresTls === true)
         throw new ProtocolError(`the client must connect ${isEncrypted ? "without" : "with"} TLS`);
+      // The loop doesn't notice a disconnect while a command runs.
+      stream.once("close", () => session.close());
       await this.#serve(session, stream, socket);
     } catch (error) {
       // Any other error means that the client has disconnected.
@@ -156,8 +160,13 @@ export class Gateway {
 }
 
 /** Rejects if the client has disconnected. A wait for "drain" would never end then, and the client's transaction would stay open. */
-function send(stream: Socket, reply: Uint8Array): Promise<void> {
-  return new Promise((resolve, reject) => stream.write(reply, (error) => (error ? reject(error) : resolve())));
+function send(stream: Socket, [header, body]: readonly [Buffer, Uint8Array]): Promise<void> {
+  return new Promise((resolve, reject) => {
+    stream.cork();
+    stream.write(header);
+    stream.write(body, (error) => (error ? reject(error) : resolve()));
+    stream.uncork();
+  });
 }
 
 /**

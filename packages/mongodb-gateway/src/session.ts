@@ -9,7 +9,7 @@ import { isAnswer } from "./connection.ts";
 import { writeIdOf, type WriteId } from "./writes.ts";
 
 const OK = serialize({ ok: 1 });
-const BEFORE_LOGIN_BYTES_MAX = 65_536;
+const BEFORE_LOGIN_BYTES_MAX = 16_384;
 
 /** A client's connection: executes a command, and returns the response in BSON. Throws CommandError. */
 export class Session {

@@ -13,7 +13,7 @@ const COMMITTED = serialize({ ok: 1 });
  * locked until TCP gives up.
  */
 const SILENCE_MS = 2_000;
-/** A statement that waits for a lock can't be rolled back, and keeps its transaction's locks and connection. After this time it fails with a conflict. */
+/** A statement that waits for a lock keeps its transaction's locks and connection. After this time it fails with a conflict. */
 const LOCK_WAIT_MS = 5_000;
 /** Uses a snapshot like MongoDB: changing a document that another client has changed since causes a conflict. */
 const BEGIN = `begin isolation level repeatable read; set local idle_in_transaction_session_timeout = ${SILENCE_MS}; set local lock_timeout = ${LOCK_WAIT_MS}`;
@@ -63,6 +63,7 @@ export class Transactions {
     try {
       return await work(transaction.connection);
     } catch (error) {
+      if (this.#find(id) === undefined) throw gone(`transaction ${id.number} was aborted`, error);
       this.abort(id);
       if (error instanceof pg.DatabaseError && error.severity === "ERROR") throw translateError(error, true);
       throw error instanceof CommandError ? error : gone("the primary of the database has changed", error);
@@ -119,7 +120,10 @@ export class Transactions {
 }
 
 function rollBack(transaction: CheckedOut | undefined): void {
-  transaction?.connection.run({ text: "rollback" }).then(
+  if (transaction === undefined) return;
+  // A rollback would wait for the running statement, and keep the locks until then.
+  if (transaction.connection.isBusy) return transaction.release(true);
+  transaction.connection.run({ text: "rollback" }).then(
     () => transaction.release(),
     () => transaction.release(true),
   );

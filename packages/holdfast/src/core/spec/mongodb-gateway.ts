@@ -20,7 +20,8 @@ export function mongodbGateway(name: string, store: PostgresqlStore, registry: R
       { name: "http", containerPort: 8080, servicePort: 8080 },
     ],
     replicas: { kind: "fixed", count: replicas },
-    resources: { requests: { cpu: "100m", memory: "96Mi" }, limits: { memory: "256Mi" } },
+    // A page of a result has up to 16 MB, and needs several times that on its way through the gateway.
+    resources: { requests: { cpu: "100m", memory: "96Mi" }, limits: { memory: "1Gi" } },
     probes: {
       readiness: { ...PROBE, path: "/readyz", periodSeconds: 2, failureThreshold: 2 },
       // On a busy node, a restart would abort transactions, and the start itself could outlast a shorter probe.
