@@ -22,3 +22,12 @@ it("lets the controller read the Secret with the agent's token, and no other of 
   );
   expect(read).toEqual(["ratings-db-system"]);
 });
+
+it("lets the pipeline deploy workloads, but not get Secrets, run commands in pods or vote (B7)", () => {
+  const can = (verb: string, resource: string, name: string, namespace = "ratings") =>
+    canI("holdfast-system/holdfast-deployer", { verb, resource, name, namespace });
+  expect(can("patch", "deployments", "ratings-api")).toBe(true);
+  expect(SECRETS.filter((name) => can("get", "secrets", name))).toEqual([]);
+  expect(can("create", "pods/exec", "ratings-db-0")).toBe(false);
+  expect(can("patch", "configmaps", "holdfast-register-ratings-db", "holdfast-registers")).toBe(false);
+});

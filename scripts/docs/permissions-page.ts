@@ -1,5 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseAllDocuments } from "yaml";
+import type { Manifest } from "../../packages/holdfast/src/core/cluster-objects/index.ts";
+import { accessFamily } from "../../packages/holdfast/src/core/render/access/index.ts";
 import { renderSite } from "../../packages/holdfast/src/core/render/kubernetes/index.ts";
 import { parseFleet } from "../../packages/holdfast/src/core/spec/index.ts";
 
@@ -23,6 +26,7 @@ const accounts = {
   "holdfast-system/holdfast-voter": "controllers of the other sites",
   "ratings/ratings-db": "database pod",
   "ratings/ratings-api": "application",
+  "holdfast-system/holdfast-deployer": "pipeline",
 } as const;
 
 const ask = (verb: string, resource: string, namespace: string, name?: string): Question => ({
@@ -35,7 +39,7 @@ const ask = (verb: string, resource: string, namespace: string, name?: string): 
 const questions: readonly (readonly [text: string, question: Question])[] = [
   ["read who may write to a store", ask("get", "configmaps", "holdfast-registers", "holdfast-register-ratings-db")],
   ["vote on who may write", ask("update", "configmaps", "holdfast-registers", "holdfast-register-ratings-db")],
-  ["order a switchover", ask("patch", "configmaps", "holdfast-system", "holdfast-request-ratings-db")],
+  ["request a switchover", ask("patch", "configmaps", "holdfast-system", "holdfast-request-ratings-db")],
   ["change the status", ask("patch", "configmaps", "holdfast-system", "holdfast-status")],
   ["read the logins to other sites", ask("get", "secrets", "holdfast-system", "holdfast-peer-portland")],
   ["read the database's passwords and its agent's token", ask("get", "secrets", "ratings", "ratings-db-system")],
@@ -44,6 +48,7 @@ const questions: readonly (readonly [text: string, question: Question])[] = [
   ["send the application's writes elsewhere", ask("patch", "endpointslices", "ratings", "ratings-db-rw-primary")],
   ["take the database out of its service", ask("delete", "endpointslices", "ratings", "ratings-db-rw-primary")],
   ["start a pod", ask("create", "pods", "ratings")],
+  ["create a Deployment, whose pods can read the Secrets", ask("create", "deployments", "ratings")],
   ["run a command in a pod", ask("create", "pods/exec", "ratings")],
   ["delete a pod", ask("delete", "pods", "ratings")],
   ["change who may do what", ask("update", "roles", "holdfast-system")],
@@ -55,7 +60,12 @@ export function canIBy(root: string): (account: string, question: Question) => b
   const parsed = parseFleet(readFileSync(file, "utf8"), file);
   const [site] = parsed.ok ? parsed.value.sites : [];
   if (!parsed.ok || site === undefined) throw new Error(`${file} is not a valid fleet file`);
-  const manifests = renderSite(parsed.value, site.name);
+  const access = [...accessFamily.render(parsed.value, new Set([site.name]))].flatMap(({ files }) => files);
+  const deployer = access.find(({ path }) => path === `${site.name}/deployer.yaml`)?.content ?? "";
+  const manifests = [
+    ...renderSite(parsed.value, site.name),
+    ...parseAllDocuments(deployer).map((document) => document.toJS() as Manifest),
+  ];
   return (account, { verb, resource, name, namespace }) => {
     const roles = manifests.flatMap((binding) => {
       const { subjects, roleRef } = binding as unknown as {
@@ -91,7 +101,7 @@ export function permissionsPage(root: string): string {
   return `# Permissions
 
 What each service account may do in a site's cluster, derived from the roles that holdfast renders for the sample fleet. [The trust model](../trust-model.md) explains
-what follows from it. Roles for people and pipelines are in the rendered folder \`access\`. This page is generated: \`npm run docs\`.
+what follows from it. Roles for people are in the rendered folder \`access\`. This page is generated: \`npm run docs\`.
 
 | May it … | ${Object.values(accounts).join(" | ")} |
 | --- | ${names.map(() => "---").join(" | ")} |

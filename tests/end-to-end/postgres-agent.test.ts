@@ -57,6 +57,16 @@ describe("postgres-agent", () => {
     expect(state.replicas).toMatchObject([{ name: "portland", syncState: "async" }]);
   });
 
+  it("reports open transactions, so that a switchover can wait for them (A12)", async () => {
+    const client = await seattle.connect();
+    await client.query("begin; set local application_name = 'nightly-report'");
+    const { rows } = await client.query<{ pid: number }>("select pg_backend_pid() as pid");
+    const { transactions } = await seattle.until("it is listed", (state) => state.transactions?.length === 1);
+    expect(transactions).toMatchObject([{ pid: rows[0]?.pid, application: "nightly-report" }]);
+    await client.end();
+    await seattle.until("it has ended", (state) => (state.transactions ?? []).length === 0);
+  });
+
   it("acknowledges a commit only when the standby has it, unless the controller removes the standby", async () => {
     await seattle.become("primary", term, { standbys: ["portland"], syncStandbys: ["portland"] });
     await seattle.until("portland counts", ({ replicas }) => replicas.some(({ syncState }) => syncState === "sync"));

@@ -25,7 +25,7 @@ export interface AgentClock {
  * Maximum step between two terms. Each election raises the term by one. A forged, very high term would make the agent refuse every later request. Even a
  * site that was disconnected for years misses fewer elections than this.
  */
-const TERM_STEP_MAX = 10_000;
+export const TERM_STEP_MAX = 10_000;
 
 /** Returns why a request must be refused, or undefined if it is valid. */
 export function reasonToRefuse(request: DesiredDatabase, memory: FencingState, clock: AgentClock): string | undefined {

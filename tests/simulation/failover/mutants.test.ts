@@ -4,7 +4,7 @@ import { electionMutants } from "./mutants/election-mutants.ts";
 import { findAnyViolation, findHarm } from "./mutants/find-violation.ts";
 import { leaseMutants } from "./mutants/lease-mutants.ts";
 import type { Mutant } from "./mutants/mutation.ts";
-import { orderMutants } from "./mutants/order-mutants.ts";
+import { requestMutants } from "./mutants/request-mutants.ts";
 import { plans } from "./mutants/plans.ts";
 import type { Plan } from "./mutants/plans.ts";
 import { quorumMutants } from "./mutants/quorum-mutants.ts";
@@ -51,7 +51,7 @@ const found: readonly Case[] = [
   [electionMutants.momentUnchecked, plans.deafStandby, 40],
   [electionMutants.tooSoon, plans.hangingController, 60],
   [electionMutants.anyTargetWins, plans.switchoverWhenCut, 5],
-  [orderMutants.resumesAsPrimary, plans.returnsCutOff, 5],
+  [requestMutants.resumesAsPrimary, plans.returnsCutOff, 5],
   [quorumMutants.neither, plans.witnessForgets, 400, 213],
   [quorumMutants.ballotsIgnored, plans.race, 150],
   [quorumMutants.silenceIsConsent, plans.mutePrimary, 10],
@@ -80,16 +80,16 @@ const redundant: readonly (readonly [Mutant, Plan, runs: number, because: string
   [electionMutants.leastWins, plans.lostBehindSlowLink, 10, "every site in the sync set has all commits"],
   [electionMutants.winsWithoutReport, plans.lostBehindSlowLink, 10, "every site in the sync set has all commits"],
   [electionMutants.targetWins, plans.switchoverWhenCut, 10, "every site in the sync set has all commits"],
-  [electionMutants.switchoverToAnybody, plans.switchoverWhenCut, 10, "the furthest wins"],
+  [electionMutants.switchoverToAnySite, plans.switchoverWhenCut, 10, "the site with the most WAL wins"],
   [quorumMutants.sameUid, plans.witnessForgets, 10, "marks are compared"],
-  [quorumMutants.noMarks, plans.witnessForgets, 10, "a new object is known by its uid"],
-  [orderMutants.lateOrder, plans.switchoverAndSlowAgent, 10, "the timer ends it at once"],
-  [orderMutants.promotedWhereItFollowed, plans.switchoverAndSlowAgent, 10, "no controller requests it"],
+  [quorumMutants.noMarks, plans.witnessForgets, 10, "a new object has another uid"],
+  [requestMutants.lateRequest, plans.switchoverAndSlowAgent, 10, "the timer ends it at once"],
+  [requestMutants.promotedWhereItFollowed, plans.switchoverAndSlowAgent, 10, "no controller requests it"],
   [
-    orderMutants.olderTerm,
+    requestMutants.olderTerm,
     plans.switchoverAndSlowAgent,
     10,
-    "a deadline ends what came late, and commits wait for the sync set",
+    "a late request has expired, and commits wait for the sync set",
   ],
 ];
 

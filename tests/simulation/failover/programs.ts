@@ -23,9 +23,9 @@ function every(ms: number, { clock }: SitePorts, turn: (signal: AbortSignal) => 
 export const staticProgram: StartSite = (self, ports) =>
   every(200, ports, async (signal) => {
     const [primary] = sites;
-    const order = { term: 1, standbys: others(self) };
+    const desired = { term: 1, standbys: others(self) };
     if (self === primary)
-      await ports.database.setDesired({ ...order, role: "primary", syncStandbys: others(self) }, signal);
+      await ports.database.setDesired({ ...desired, role: "primary", syncStandbys: others(self) }, signal);
     else await ports.database.setDesired(standbyOf(primary!, 1), signal);
   });
 
@@ -93,8 +93,8 @@ export const loadProgram: StartSite = (self, ports) => {
     await Promise.all(voters.map((voter) => write(voter, bound.signal)));
     bound.abort();
     await asked;
-    const order = { role: "primary", term: 1, syncStandbys: others(self), standbys: others(self) } as const;
-    await ports.database.setDesired(order, signal);
+    const desired = { role: "primary", term: 1, syncStandbys: others(self), standbys: others(self) } as const;
+    await ports.database.setDesired(desired, signal);
   });
 };
 

@@ -5,9 +5,9 @@ import type { Mutant } from "./mutation.ts";
 
 const { applyTransition, nextPrimaryTransition, nextStandbyTransition, desiredRole } = failoverRules;
 
-const moment = "a lease is taken over when it has not moved for its whole time";
-const reports = "a candidate reports after it has stopped receiving, and the furthest wins";
-const switchovers = "a switchover is to a site that has everything";
+const moment = "a site takes over only after the lease was unchanged for its whole TTL";
+const reports = "candidates stop replicating before they report, and the one with the most WAL wins";
+const switchovers = "a switchover's target has all commits";
 
 /** Makes the election choose the wrong winner. */
 function concluding(
@@ -79,7 +79,7 @@ export const electionMutants = {
   },
   tooSoon: {
     rule: moment,
-    name: "for a third of it",
+    name: "it waits a third of the TTL",
     mutation: {
       rules: () => ({
         nextStandbyTransition: (watch, lease, database, settings, at, now) =>
@@ -97,7 +97,7 @@ export const electionMutants = {
       }),
     },
   },
-  leastWins: { rule: reports, name: "the least wins", mutation: { rules: () => concluding(least) } },
+  leastWins: { rule: reports, name: "the one with the least WAL wins", mutation: { rules: () => concluding(least) } },
   winsWithoutReport: {
     rule: reports,
     name: "a candidate wins that has not reported",
@@ -108,19 +108,19 @@ export const electionMutants = {
         ),
     },
   },
-  switchoverToAnybody: {
+  switchoverToAnySite: {
     rule: switchovers,
-    name: "to any site, and the furthest wins",
+    name: "any site may be the target, and the one with the most WAL wins",
     mutation: { consider: considerAnybody, rules: () => switchOverToAnybody },
   },
   targetWins: {
     rule: switchovers,
-    name: "to one in the sync set, and it wins with less",
+    name: "a target in the sync set wins with less WAL",
     mutation: { rules: () => preferredWins },
   },
   anyTargetWins: {
     rule: switchovers,
-    name: "to any site, and it wins with less",
+    name: "any target wins with less WAL",
     mutation: {
       consider: considerAnybody,
       rules: () => ({

@@ -1,12 +1,12 @@
 import { evaluateRequest, failoverRules } from "../../../../packages/holdfast/src/core/failover/index.ts";
 import type { DatabaseState, DesiredDatabase } from "../../../../packages/holdfast/src/ports/index.ts";
 import type { Mutant, Mutation } from "./mutation.ts";
-import { orders, without } from "./mutation.ts";
+import { changeDesired, without } from "./mutation.ts";
 
 const rule = "the lease ends at the database by itself";
 
 /** Replaces each expiry of the lease by another one, based on the observed clock of the agent. */
-function deadlines(next: (known: Known, order: DesiredDatabase) => number): Mutation {
+function deadlines(next: (known: Known, desired: DesiredDatabase) => number): Mutation {
   return {
     database: (database, { clock }, { lease: { ttlMs, fenceMarginMs } }) => {
       let seen: { readonly nowMs: number; readonly at: number } | undefined;
@@ -17,14 +17,14 @@ function deadlines(next: (known: Known, order: DesiredDatabase) => number): Muta
       };
       return {
         state: (signal) => database.state(signal).then(look),
-        setDesired: (order, signal) => {
-          const { writable } = order;
-          if (!writable || !seen) return database.setDesired(order, signal).then(look);
+        setDesired: (desired, signal) => {
+          const { writable } = desired;
+          if (!writable || !seen) return database.setDesired(desired, signal).then(look);
           known.endMs = seen.nowMs + (clock.now() - seen.at) + ttlMs - fenceMarginMs;
-          const untilMs = next(known, order);
+          const untilMs = next(known, desired);
           known.toldMs = writable.untilMs;
           known.untilMs = untilMs;
-          return database.setDesired({ ...order, writable: { ...writable, untilMs } }, signal).then(look);
+          return database.setDesired({ ...desired, writable: { ...writable, untilMs } }, signal).then(look);
         },
       };
     },
@@ -45,8 +45,8 @@ const SAME_MS = 20;
 export const leaseMutants = {
   noDeadline: {
     rule,
-    name: "orders have no deadline",
-    mutation: orders((order) => without(order, "writable")),
+    name: "requests have no deadline",
+    mutation: changeDesired((desired) => without(desired, "writable")),
   },
   lateDeadline: {
     rule,
@@ -54,9 +54,9 @@ export const leaseMutants = {
     mutation: {
       database: (database, _ports, { lease: { ttlMs } }) => ({
         state: (signal) => database.state(signal),
-        setDesired: ({ writable, ...order }, signal) =>
+        setDesired: ({ writable, ...desired }, signal) =>
           database.setDesired(
-            { ...order, ...(writable && { writable: { ...writable, untilMs: writable.untilMs + ttlMs } }) },
+            { ...desired, ...(writable && { writable: { ...writable, untilMs: writable.untilMs + ttlMs } }) },
             signal,
           ),
       }),
@@ -71,7 +71,7 @@ export const leaseMutants = {
   },
   extendedByRepetition: {
     rule: "only a renewal that is decided extends a lease",
-    name: "each repetition of the order extends it",
+    name: "each repeated request extends it",
     mutation: deadlines(({ endMs }) => endMs),
   },
   longerTtlIgnored: {

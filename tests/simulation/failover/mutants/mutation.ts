@@ -41,11 +41,11 @@ export function startMutant(fleet: Fleet, store: PostgresqlStore, mutation: Muta
 }
 
 /** Changes every request to the database. */
-export function orders(change: (order: DesiredDatabase) => DesiredDatabase): Mutation {
+export function changeDesired(change: (desired: DesiredDatabase) => DesiredDatabase): Mutation {
   return {
     database: (database) => ({
       state: (signal) => database.state(signal),
-      setDesired: (order, signal) => database.setDesired(change(order), signal),
+      setDesired: (desired, signal) => database.setDesired(change(desired), signal),
     }),
   };
 }

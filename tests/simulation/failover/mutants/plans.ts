@@ -96,7 +96,7 @@ const cutOffInSteps: Plan = {
 };
 
 const lostAlone: Plan = {
-  name: "the primary goes on alone, and is lost when its standby is back",
+  name: "the primary continues alone, and is lost when its standby is back",
   ...two,
   faults: (random) => {
     const ms = random.between(1000, 2000);
@@ -122,7 +122,7 @@ const lostBehindSlowLink: Plan = {
 };
 
 const deafStandby: Plan = {
-  name: "a standby that streams hears of no voter for a while, and then the primary's controller hangs",
+  name: "a streaming standby reaches no voter for a while, and then the primary's controller hangs",
   ...two,
   faults: (random) => {
     const deafMs = random.between(1200, 2500);
@@ -150,7 +150,7 @@ const switchoverWhenCut: Plan = {
 };
 
 const switchoverAndSlowAgent: Plan = {
-  name: "a switchover while orders arrive late and out of order",
+  name: "a switchover while requests arrive late and out of order",
   ...patient,
   faults: (random) => [
     at(2500, { kind: "agent-slow", site: seattle, extraMs: random.between(300, 800), forMs: 5000 }),

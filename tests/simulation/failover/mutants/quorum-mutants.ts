@@ -3,7 +3,7 @@ import { ClusterError } from "../../../../packages/holdfast/src/ports/index.ts";
 import { instead, without } from "./mutation.ts";
 import type { Mutant } from "./mutation.ts";
 
-const forgets = "a voter that forgot has no voice";
+const forgets = "a voter that lost its state doesn't vote";
 
 /** Hides deletions: every object of a voter has the same UID. */
 function sameUid(cluster: Cluster, voter: string): Cluster {
@@ -56,7 +56,7 @@ const IMPATIENT_MS = 100;
 export const quorumMutants = {
   sameUid: {
     rule: forgets,
-    name: "a new object is taken for the old one, and marks are compared",
+    name: "a new object counts as the old one, and marks are compared",
     mutation: { cluster: (cluster, voter) => sameUid(cluster, voter) },
   },
   noMarks: {
@@ -66,17 +66,17 @@ export const quorumMutants = {
   },
   neither: {
     rule: forgets,
-    name: "a new object is taken for the old one, and no marks are compared",
+    name: "a new object counts as the old one, and marks aren't compared",
     mutation: { cluster: (cluster, voter) => noMarks(sameUid(cluster, voter)) },
   },
   ballotsIgnored: {
     rule: "a voter's step is atomic",
-    name: "it is written over whatever another proposer wrote",
+    name: "it overwrites another proposer's change",
     mutation: { cluster: (cluster) => noPrecondition(cluster) },
   },
   silenceIsConsent: {
     rule: "a majority decides",
-    name: "who does not answer is taken to agree",
+    name: "a silent voter counts as agreeing",
     mutation: {
       cluster: (cluster, voter, self, { clock }) => {
         if (voter === self) return cluster;

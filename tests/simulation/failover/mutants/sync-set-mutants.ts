@@ -7,7 +7,7 @@ import type { Mutant } from "./mutation.ts";
 const { applyTransition, observePrimary, nextPrimaryTransition, nextStandbyTransition, desiredRole } = failoverRules;
 
 const waits = "commits wait for the sync set";
-const joins = "a standby is admitted when it has all from before it was waited for";
+const joins = "a standby joins the sync set only when it has all earlier commits";
 const drops = "the register drops a standby, then the database";
 const alone = "no site takes over from a primary that continues alone";
 
@@ -15,8 +15,8 @@ const alone = "no site takes over from a primary that continues alone";
 function waitingFor(isWaitedFor: (site: SiteName, lease: Lease) => boolean): Partial<FailoverRules> {
   return {
     desiredRole: (lease, self) => {
-      const order = desiredRole(lease, self);
-      return { ...order, syncStandbys: order.syncStandbys.filter((site) => isWaitedFor(site, lease)) };
+      const desired = desiredRole(lease, self);
+      return { ...desired, syncStandbys: desired.syncStandbys.filter((site) => isWaitedFor(site, lease)) };
     },
   };
 }
@@ -98,12 +98,12 @@ const keepInRegister: Partial<FailoverRules> = {
 export const syncSetMutants = {
   waitsForNobody: {
     rule: waits,
-    name: "only for those that are joining",
+    name: "they wait only for joining standbys",
     mutation: { rules: () => waitingFor((site, { joining }) => site in joining) },
   },
   waitsForOne: {
     rule: waits,
-    name: "for one of them only",
+    name: "they wait for only one standby",
     mutation: {
       rules: () => waitingFor((site, { syncStandbys, joining }) => site in joining || site === syncStandbys[0]),
     },
@@ -171,13 +171,13 @@ export const syncSetMutants = {
     mutation: { rules: () => keepInRegister },
   },
   joiningIsElectable: {
-    rule: "only who is in the sync set is elected",
-    name: "who is joining, too",
+    rule: "only members of the sync set are elected",
+    name: "a joining standby can be elected",
     mutation: { rules: electing(({ joining }) => Object.keys(joining)) },
   },
   aloneIsFollowed: {
     rule: alone,
-    name: "who was in sync until then may take over",
+    name: "a dropped standby may take over",
     mutation: {
       rules: electing(({ syncStandbys, behindSince, primary }) =>
         syncStandbys.length > 0 ? [] : Object.keys(behindSince ?? {}).filter((site) => site !== primary),

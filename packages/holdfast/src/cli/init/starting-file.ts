@@ -26,6 +26,7 @@ sites:
       dns: 192.0.2.10
       # Addresses that the other sites and the witness connect to, usually reached through a VPN.
       peering: { ingress: 10.10.0.10:80, kubernetesApi: 10.10.0.11:6443, dataHost: 10.10.0.12 }
+    network: { addressSpaces: [10.10.0.0/16] } # only these ranges may reach the other site's database
   - name: south
     location: { dataCentre: south-1, region: south, country: US }
     platform: { kind: kubernetes }
@@ -33,6 +34,7 @@ sites:
       ingress: 198.51.100.10
       dns: 198.51.100.10
       peering: { ingress: 10.20.0.10:80, kubernetesApi: 10.20.0.11:6443, dataHost: 10.20.0.12 }
+    network: { addressSpaces: [10.20.0.0/16] }
 # A small cluster at a third location. It votes on which site may accept writes. Without it, neither of two sites can take over alone.
 # It runs no application and stores no personal data, so it may be in a public cloud (location.hosting: public-cloud).
 witness:

@@ -32,11 +32,11 @@ async function rebuildFor(to: string, acceptDataLoss = true, timeout = 60_000) {
 /** The controller of that site finds the new register, and its database becomes primary. */
 async function rebuildAndObey(to: string) {
   const before = await termAt(to);
-  const obeying = async () => {
+  const applying = async () => {
     await expect.poll(() => termAt(to), { interval: 5 }).not.toBe(before);
     await places.says(to, { role: "primary", term: (await termAt(to)) ?? 0, position: "0/6000" });
   };
-  const [report] = await Promise.all([rebuildFor(to), obeying()]);
+  const [report] = await Promise.all([rebuildFor(to), applying()]);
   return report;
 }
 

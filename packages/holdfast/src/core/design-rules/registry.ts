@@ -15,6 +15,7 @@ import { clusterRanges } from "./rules/cluster-ranges.ts";
 import { clusterCredential } from "./rules/cluster-credential.ts";
 import { clusterSize } from "./rules/cluster-size.ts";
 import { controlPlaneAddresses } from "./rules/control-plane-addresses.ts";
+import { databasePort } from "./rules/database-port.ts";
 import { deliveryStages } from "./rules/delivery-stages.ts";
 import { dependenciesCloud } from "./rules/dependencies-cloud.ts";
 import { differentHubs } from "./rules/different-hubs.ts";
@@ -104,6 +105,7 @@ export const designRules: readonly DesignRule[] = [
   volumeSize,
   linkedReplicas,
   protectedLinks,
+  databasePort,
   linkLatency,
   siteAddresses,
   disjointAddresses,

@@ -41,21 +41,21 @@ class Primary {
   nowMs = 0;
   memory = initialPrimaryMemory([portland], instant(0));
   /** The last revision that reached the database. */
-  obeyed = this.lease.revision;
+  applied = this.lease.revision;
   /** For each renewal: how long other sites wait, and how long the database may stay writable. */
   times: (readonly [waitedMs: number, usedMs: number])[] = [];
 
-  renew(gapMs: number, count = 1, obeys = true): this {
+  renew(gapMs: number, count = 1, applies = true): this {
     for (let i = 0; i < count; i++) {
       this.nowMs += 250;
       const now = instant(this.nowMs);
-      const observed = databaseOf({ ...this.lease, revision: this.obeyed }, this.nowMs);
+      const observed = databaseOf({ ...this.lease, revision: this.applied }, this.nowMs);
       this.memory = observePrimary(this.memory, this.lease, observed, settings, now);
       const next = nextPrimaryTransition(this.memory, this.lease, observed, settings, at, now);
       this.lease = (next && applyTransition(this.lease, next, settings)) ?? this.lease;
       const { ttlMs, holdMs } = withCurrentTtl(settings, this.lease);
       this.times.push([ttlMs, holdMs]);
-      if (obeys) this.obeyed = this.lease.revision;
+      if (applies) this.applied = this.lease.revision;
       this.memory = recordRenewal(this.memory, gapMs, settings, now);
     }
     return this;

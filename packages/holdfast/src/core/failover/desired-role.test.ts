@@ -8,34 +8,34 @@ const switchover = { to: portland, request: "r1", reason: "maintenance" };
 it.each([
   {
     when: "the lease names it as primary",
-    order: desiredRole(lease, seattle),
+    desired: desiredRole(lease, seattle),
     is: "primary for portland tacoma",
   },
-  { when: "another site is primary", order: desiredRole(lease, portland), is: "standby of seattle" },
+  { when: "another site is primary", desired: desiredRole(lease, portland), is: "standby of seattle" },
   {
     when: "another site is primary and this one is joining",
-    order: desiredRole(lease, tacoma),
+    desired: desiredRole(lease, tacoma),
     is: "standby of seattle",
   },
-  { when: "an election is running", order: desiredRole(electing(), seattle), is: "fenced" },
+  { when: "an election is running", desired: desiredRole(electing(), seattle), is: "fenced" },
   {
     when: "an election is running and it is a candidate",
-    order: desiredRole(electing(), portland),
+    desired: desiredRole(electing(), portland),
     is: "fenced",
   },
-  { when: "it steps down for a switchover", order: desiredRole(serving({ switchover }), seattle), is: "fenced" },
+  { when: "it steps down for a switchover", desired: desiredRole(serving({ switchover }), seattle), is: "fenced" },
   {
     when: "the target of a switchover isn't in sync yet",
-    order: desiredRole(serving({ switchover: { ...switchover, to: tacoma } }), seattle),
+    desired: desiredRole(serving({ switchover: { ...switchover, to: tacoma } }), seattle),
     is: "primary for portland",
   },
   {
     when: "no standby is in sync",
-    order: desiredRole(serving({ syncStandbys: [] }), seattle),
+    desired: desiredRole(serving({ syncStandbys: [] }), seattle),
     is: "primary for no standby",
   },
-])("a site's database is $is when $when", ({ order, is }) => {
-  const { role, follows, syncStandbys } = order;
+])("a site's database is $is when $when", ({ desired, is }) => {
+  const { role, follows, syncStandbys } = desired;
   const words = role === "primary" ? ` for ${syncStandbys.join(" ") || "no standby"}` : follows ? ` of ${follows}` : "";
   expect(`${role}${words}`).toBe(is);
 });

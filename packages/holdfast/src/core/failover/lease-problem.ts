@@ -1,7 +1,5 @@
+import { TERM_STEP_MAX } from "@holdfast/postgres-agent/fencing-rules";
 import type { Lease } from "./lease.ts";
-
-/** Each election raises the term by one. The postgres-agent applies the same limit (fencing-rules.ts). */
-const TERM_STEP_MAX = 10_000;
 
 /**
  * Returns why a lease read from a voter can't be the result of valid transitions, or undefined if it can. Every site's controller may write to

@@ -71,9 +71,9 @@ describe("the model detects a bug when", () => {
           ? { ...next, syncStandbys: lease.syncStandbys, aloneSince: "soon" }
           : next;
       },
-      order: (lease, self) => {
-        const order = soundRules.order(lease, self);
-        return lease.aloneSince === "soon" ? { ...order, syncStandbys: [] } : order;
+      desiredRole: (lease, self) => {
+        const desired = soundRules.desiredRole(lease, self);
+        return lease.aloneSince === "soon" ? { ...desired, syncStandbys: [] } : desired;
       },
     },
     "any site may take over": {
@@ -86,8 +86,8 @@ describe("the model detects a bug when", () => {
             )
           : soundRules.apply(lease, transition, policy),
     },
-    "a database obeys an older revision": { refuses: ({ term }, memory) => term < memory.term },
-    "a database obeys an older term": { refuses: () => false },
+    "a database applies an older revision": { refuses: ({ term }, memory) => term < memory.term },
+    "a database applies an older term": { refuses: () => false },
     "a candidate reports before it has stopped receiving": { mayReport: () => true },
   };
   it.each(Object.keys(breaking))("%s", (name) => {

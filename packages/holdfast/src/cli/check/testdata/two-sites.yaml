@@ -19,6 +19,7 @@ sites:
       ingress: 192.0.2.10
       dns: 192.0.2.10
       peering: { ingress: 10.10.0.10:80, kubernetesApi: 10.10.0.11:6443, dataHost: 10.10.0.12 }
+    network: { addressSpaces: [10.10.0.0/16] }
   - name: portland
     location: { dataCentre: portland-1, region: us-west, country: US }
     platform: { kind: kubernetes }
@@ -26,6 +27,7 @@ sites:
       ingress: 198.51.100.10
       dns: 198.51.100.10
       peering: { ingress: 10.20.0.10:80, kubernetesApi: 10.20.0.11:6443, dataHost: 10.20.0.12 }
+    network: { addressSpaces: [10.20.0.0/16] }
 
 # Votes and observes; runs no application and holds no personal data.
 witness:

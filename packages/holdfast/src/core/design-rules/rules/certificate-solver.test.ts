@@ -95,10 +95,7 @@ describe("certificate-solver (R12, R37, R106)", () => {
           "tls: { kind: none }",
           "tls: { kind: cert-manager, issuer: le, solver: { kind: http-01, email: a@b.example } }",
         ],
-        [
-          "    platform: { kind: kubernetes }\n",
-          "    platform: { kind: kubernetes }\n    network: { internet: { application: true } }\n",
-        ],
+        ["addressSpaces: [10.10.0.0/16]", "internet: { application: true }"],
       ],
       findings: [],
     },

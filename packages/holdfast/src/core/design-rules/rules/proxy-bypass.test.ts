@@ -60,8 +60,8 @@ describe("proxy-bypass (R63, R64)", () => {
       example: "ratings",
       edits: [
         [
-          "    platform: { kind: kubernetes }\n",
-          "    platform: { kind: kubernetes }\n    network: { egress: { proxy: { https: http://proxy.example:3128, noProxy: [10.20.0.0/16] } } }\n",
+          "addressSpaces: [10.10.0.0/16]",
+          "egress: { proxy: { https: http://proxy.example:3128, noProxy: [10.20.0.0/16] } }",
         ],
       ],
       findings: ["error sites[0].network.egress.proxy.noProxy"],

@@ -8,6 +8,7 @@ const byHand = ["warning sites[0].location.dataCentre", "warning sites[1].locati
 /** Known of each example, and no fault of it: what is outside the sites, and the one way for replication. */
 const inExamples = {
   ratings: ["advice links[0]", "advice registry.server"],
+  "ratings-mongodb": ["advice links[0]", "advice registry.server"],
   "ratings-azure-stack-hub": [
     ...byHand,
     "advice sites[0].platform.identity",
@@ -112,7 +113,7 @@ describe("single-point-of-failure (R15, R18, R102, R104)", () => {
         example: "ratings",
         edits: [
           [
-            "  - name: portland\n    location: { dataCentre: portland-1, region: us-west, country: US }\n    platform: { kind: kubernetes }\n    addresses:\n      ingress: 198.51.100.10\n      dns: 198.51.100.10\n      peering: { ingress: 10.20.0.10:80, kubernetesApi: 10.20.0.11:6443, dataHost: 10.20.0.12 }\n",
+            "  - name: portland\n    location: { dataCentre: portland-1, region: us-west, country: US }\n    platform: { kind: kubernetes }\n    addresses:\n      ingress: 198.51.100.10\n      dns: 198.51.100.10\n      peering: { ingress: 10.20.0.10:80, kubernetesApi: 10.20.0.11:6443, dataHost: 10.20.0.12 }\n    network: { addressSpaces: [10.20.0.0/16] }\n",
             "",
           ],
           ["  - { between: [seattle, portland], kind: vpn, latency: 4ms, bandwidth: 200Mbps }\n", ""],

@@ -12,9 +12,9 @@ import type { Transition } from "../transitions.ts";
 /** The rules that the guarantees depend on. A test can break one to check that the model detects it. */
 export interface Rules {
   readonly apply: typeof applyTransition;
-  readonly order: typeof desiredRole;
+  readonly desiredRole: typeof desiredRole;
   /** True if a database refuses the request. */
-  readonly refuses: (order: DesiredRole, memory: FencingState) => boolean;
+  readonly refuses: (desired: DesiredRole, memory: FencingState) => boolean;
   /** True if a joining standby has reached its mark. */
   readonly reaches: (standby: Database, mark: Mark, log: readonly number[]) => boolean;
   /** True if a candidate may report its position. */
@@ -42,8 +42,8 @@ const NO_CLOCK = { id: "", nowMs: 0 };
 
 export const soundRules: Rules = {
   apply: applyTransition,
-  order: desiredRole,
-  refuses: (order, memory) => reasonToRefuse({ ...order, standbys: [] }, memory, NO_CLOCK) !== undefined,
+  desiredRole,
+  refuses: (desired, memory) => reasonToRefuse({ ...desired, standbys: [] }, memory, NO_CLOCK) !== undefined,
   reaches: (standby, { length }, log) => startsWith(standby.log, log.slice(0, length)),
   mayReport: ({ role, term }, asked) => role === "fenced" && term === asked,
 };
@@ -57,7 +57,19 @@ export interface Happening {
 
 /** Kinds that are listed more often happen more often. */
 export const happenings = [
-  ...(["obey", "obey", "obey", "obey", "obey", "obey", "obey-old", "obey-old", "write", "write", "write"] as const),
+  ...([
+    "apply",
+    "apply",
+    "apply",
+    "apply",
+    "apply",
+    "apply",
+    "apply-old",
+    "apply-old",
+    "write",
+    "write",
+    "write",
+  ] as const),
   ...(["stream", "stream", "stream", "stream", "acknowledge", "acknowledge", "acknowledge", "join", "join"] as const),
   ...(["mark", "mark", "mark", "admit", "admit", "admit", "look", "look", "report", "report", "conclude"] as const),
   ...(["stream", "stream", "acknowledge", "drop", "elect", "switch", "cancel", "abdicate", "fall", "renew"] as const),
@@ -108,10 +120,10 @@ export class StoreModel {
     const leader = a % 4 > 0 ? primary : site;
     const mine = { by: primary, term };
     switch (kind) {
-      case "obey":
-        return this.#obey(site, this.lease, b % 4 > 0);
-      case "obey-old":
-        return this.#obey(site, one(this.#decided, b), true);
+      case "apply":
+        return this.#applyDesired(site, this.lease, b % 4 > 0);
+      case "apply-old":
+        return this.#applyDesired(site, one(this.#decided, b), true);
       case "write":
         return this.#write(leader);
       case "stream":
@@ -189,14 +201,14 @@ export class StoreModel {
     return this.#decide({ kind: "step-down", by: primary, term, position: positionOf(database) });
   }
 
-  #obey(site: SiteName, lease: Lease, holds: boolean): string | undefined {
-    const assigned = this.#rules.order(lease, site);
-    const order = holds ? assigned : withoutLease(assigned);
+  #applyDesired(site: SiteName, lease: Lease, holds: boolean): string | undefined {
+    const assigned = this.#rules.desiredRole(lease, site);
+    const desired = holds ? assigned : withoutLease(assigned);
     const database = this.#database(site);
-    if (this.#rules.refuses(order, database)) return undefined;
-    const { role, term, revision, follows, syncStandbys: waitsFor } = order;
-    this.transcript.push([`${site} obeys`, order]);
-    const { followedTerm } = nextFencingState({ ...order, standbys: [] }, database);
+    if (this.#rules.refuses(desired, database)) return undefined;
+    const { role, term, revision, follows, syncStandbys: waitsFor } = desired;
+    this.transcript.push([`${site} applies`, desired]);
+    const { followedTerm } = nextFencingState({ ...desired, standbys: [] }, database);
     // A stale primary may restart in its old term. Its commits then wait for a standby that no longer follows it.
     if (role === "primary" && term === this.lease.term && !this.#hasAll(database))
       return `${site} becomes primary without everything that was acknowledged`;

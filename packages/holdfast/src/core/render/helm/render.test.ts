@@ -87,8 +87,8 @@ describe.skipIf(reference === undefined && process.env["HOLDFAST_CI"] === undefi
         text
           .replace("tls: { kind: none }", `tls: { kind: cert-manager, issuer: ours, solver: ${solver} }`)
           .replaceAll(
-            /^( {4}platform: \{ kind: kubernetes \})$/gm,
-            "$1\n    network: { internet: { application: true, kubernetesApi: false, management: false } }",
+            "network: {",
+            "network: { internet: { application: true, kubernetesApi: false, management: false },",
           ),
       );
       const issuers = allFiles(helmFamily, fleet).filter(({ path }) => path.endsWith("cluster-issuer.yaml"));

@@ -174,10 +174,10 @@ const egressDestination = z
 
 export const network = z
   .strictObject({
-    addressSpaces: z
-      .array(s.ipv4Range())
-      .prefault([])
-      .meta({ description: "All ranges that a VPN of this site routes to. Linked sites need different ranges." }),
+    addressSpaces: z.array(s.ipv4Range()).prefault([]).meta({
+      description:
+        "All ranges that a VPN of this site routes to. Only these may reach the databases at other sites. Linked sites need different ranges.",
+    }),
     existing: z
       .strictObject({
         resourceGroup: azure.resourceGroupName().meta({ description: "Resource group of the network." }),

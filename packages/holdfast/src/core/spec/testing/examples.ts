@@ -6,6 +6,7 @@ export const exampleNames = [
   "ratings",
   "ratings-azure-stack-hub",
   "ratings-disconnected",
+  "ratings-mongodb",
   "ratings-three-sites",
 ] as const;
 export type ExampleName = (typeof exampleNames)[number];

@@ -25,10 +25,7 @@ const plain = (controller: IngressController, tls = "{ kind: none }"): Fleet =>
   fleetNamed("ratings", (text) =>
     text
       .replace("tls: { kind: none }", `tls: ${tls}\n  ingressController: ${controller}`)
-      .replaceAll(
-        /^( {4}platform: \{ kind: kubernetes \})$/gm,
-        "$1\n    network: { internet: { application: true, kubernetesApi: false, management: false } }",
-      ),
+      .replaceAll("network: {", "network: { internet: { application: true, kubernetesApi: false, management: false },"),
   );
 const HTTP_01 =
   "{ kind: cert-manager, issuer: ours, solver: { kind: http-01, email: a@ratings.example, server: https://acme.example/directory } }";

@@ -1,4 +1,4 @@
-# Used by the pipeline. Can write rendered objects, and create Secrets without reading them. Can't run commands in pods.
+# Used by the pipeline. Can write rendered objects and Secrets. Can't get Secrets or run commands in pods, but its workloads can read any Secret of their namespace.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 apiVersion: v1
 kind: ServiceAccount

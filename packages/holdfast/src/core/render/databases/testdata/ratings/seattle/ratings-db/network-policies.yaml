@@ -35,7 +35,10 @@ spec:
       ports:
         - port: 5432
           protocol: TCP
-    - ports:
+    - from:
+        - ipBlock:
+            cidr: "10.20.0.0/16"
+      ports:
         - port: 5432
           protocol: TCP
   egress:

@@ -29,7 +29,10 @@ spec:
       ports:
         - port: 5432
           protocol: TCP
-    - ports:
+    - from:
+        - ipBlock:
+            cidr: "10.20.0.0/16"
+      ports:
         - port: 9000
           protocol: TCP
     - from:
