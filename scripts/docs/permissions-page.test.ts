@@ -23,7 +23,7 @@ it("lets the controller read the Secret with the agent's token, and no other of 
   expect(read).toEqual(["ratings-db-system"]);
 });
 
-it("lets the pipeline deploy workloads, but not get Secrets, run commands in pods or vote (B7)", () => {
+it("gives the pipeline no direct access to the database's Secrets, pods or register (B7)", () => {
   const can = (verb: string, resource: string, name: string, namespace = "ratings") =>
     canI("holdfast-system/holdfast-deployer", { verb, resource, name, namespace });
   expect(can("patch", "deployments", "ratings-api")).toBe(true);

@@ -51,7 +51,7 @@ const questions: readonly (readonly [text: string, question: Question])[] = [
   ["create a Deployment, whose pods can read the Secrets", ask("create", "deployments", "ratings")],
   ["run a command in a pod", ask("create", "pods/exec", "ratings")],
   ["delete a pod", ask("delete", "pods", "ratings")],
-  ["change who may do what", ask("update", "roles", "holdfast-system")],
+  ["change who may do what", ask("escalate", "roles", "holdfast-system", "holdfast-controller")],
 ];
 
 /** Evaluates permissions with the roles that are rendered for the first site of the sample fleet. */
@@ -106,6 +106,8 @@ what follows from it. Roles for people are in the rendered folder \`access\`. Th
 | May it … | ${Object.values(accounts).join(" | ")} |
 | --- | ${names.map(() => "---").join(" | ")} |
 ${rows.join("\n")}
+
+The pipeline may change the rendered roles, so it can grant itself the other permissions, too. Protect its login like that of a namespace's administrator.
 
 Check it in a running cluster, for example:
 

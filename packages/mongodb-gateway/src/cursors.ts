@@ -5,18 +5,20 @@ export interface Cursor {
   readonly database: string;
   /** State that the extension needs to continue. */
   readonly continuation: Uint8Array;
-  /** Maximum number of documents on the next page. Undefined if the last page had none. */
-  readonly batchSizeMax: number | undefined;
+  /** Maximum number of documents on the next page. */
+  readonly batchSizeMax: number;
 }
 
 /** The extension fills pages up to 16 MB, and each needs several times its size in the gateway's memory. */
 const PAGE_BYTES = 1_000_000;
+/** MongoDB's default. */
+const FIRST_BATCH_SIZE = 101;
 
 /** Estimates from a page how many documents fit into `PAGE_BYTES`. Drivers accept pages with fewer documents than they asked for. */
-export function batchSizeAfter(page: Uint8Array): number | undefined {
+export function batchSizeAfter(page: Uint8Array): number {
   const { cursor } = deserialize(page, { fieldsAsRaw: { firstBatch: true, nextBatch: true } });
   const { length } = (cursor.firstBatch ?? cursor.nextBatch) as readonly unknown[];
-  return length === 0 ? undefined : Math.ceil((length * PAGE_BYTES) / page.length);
+  return length === 0 ? FIRST_BATCH_SIZE : Math.ceil((length * PAGE_BYTES) / page.length);
 }
 
 /** MongoDB's cursorTimeoutMillis. */

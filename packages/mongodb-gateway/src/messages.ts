@@ -135,7 +135,7 @@ function describe(
   };
 }
 
-/** `body` is a document in BSON. Returns the header and the body, which may be too large to copy. */
+/** `body` is a document in BSON. Returns the header and the body separately, to avoid copying a large body. */
 export function encodeReply(
   { id, legacy }: Pick<Request, "id" | "legacy">,
   body: Uint8Array,

@@ -47,7 +47,7 @@ export const ownCommands: Readonly<
 
   getmore: async ({ request, backend, transaction }) => {
     const id = request.command["getMore"] as bigint;
-    const { database, continuation, batchSizeMax = Infinity } = backend.cursors.find(id);
+    const { database, continuation, batchSizeMax } = backend.cursors.find(id);
     // A batch size of 0 means no limit.
     const isTooLarge = (Number(request.command["batchSize"]) || Infinity) > batchSizeMax;
     const command = isTooLarge ? serialize({ ...request.command, batchSize: batchSizeMax }) : request.bytes;

@@ -85,7 +85,7 @@ describe("holdfast check", () => {
           severity: "warning",
           code: "spare-replica",
           file: "holdfast.yaml",
-          line: 54,
+          line: 56,
           path: "application.components[0].replicas",
           requirements: ["R102", "R129"],
         }),

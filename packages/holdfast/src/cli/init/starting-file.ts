@@ -26,7 +26,7 @@ sites:
       dns: 192.0.2.10
       # Addresses that the other sites and the witness connect to, usually reached through a VPN.
       peering: { ingress: 10.10.0.10:80, kubernetesApi: 10.10.0.11:6443, dataHost: 10.10.0.12 }
-    network: { addressSpaces: [10.10.0.0/16] } # only these ranges may reach the other site's database
+    network: { addressSpaces: [10.10.0.0/16] } # replace with your nodes' ranges: the other site's database accepts only these
   - name: south
     location: { dataCentre: south-1, region: south, country: US }
     platform: { kind: kubernetes }

@@ -1,5 +1,5 @@
 import type { Fleet, Site } from "../spec/index.ts";
-import { parseIpv4, parseIpv4Range, rangeContains } from "../spec/index.ts";
+import { isInRanges, isIpv4 } from "../spec/index.ts";
 
 /** Host names that the rules look at: in images, URLs, and firewall lists. */
 export interface Endpoint {
@@ -59,13 +59,7 @@ function hostsAddress({ addresses, network, platform }: Site, host: string): boo
   const { ingress, dns, peering } = addresses;
   const own = [ingress?.host, dns?.host, peering.ingress?.host, peering.kubernetesApi?.host, peering.dataHost];
   if (own.includes(host)) return true;
-  const address = parseIpv4(host);
-  if (address !== undefined) {
-    return network.addressSpaces.some((space) => {
-      const range = parseIpv4Range(space);
-      return range !== undefined && rangeContains(range, { first: address, prefix: 32 });
-    });
-  }
+  if (isIpv4(host)) return isInRanges(host, network.addressSpaces);
   if (platform.kind !== "azure-stack-hub") return false;
   const { region, suffix } = platform;
   return isBelow(host, `${region}.${suffix}`) || isBelow(host, `${region}.cloudapp.${suffix}`);

@@ -56,10 +56,14 @@ const NOT_PUBLIC = [
 
 /** Returns true for host names, too, because only DNS knows their address. */
 export function mayBePublic(host: string): boolean {
-  const address = parseIpv4(host);
-  if (address === undefined) return true;
-  return !NOT_PUBLIC.some((text) => {
+  return !isInRanges(host, NOT_PUBLIC);
+}
+
+/** Returns whether a host is an IPv4 address in one of the ranges. */
+export function isInRanges(host: string, ranges: readonly string[]): boolean {
+  const first = parseIpv4(host);
+  return ranges.some((text) => {
     const range = parseIpv4Range(text);
-    return range !== undefined && rangeContains(range, { first: address, prefix: 32 });
+    return first !== undefined && range !== undefined && rangeContains(range, { first, prefix: 32 });
   });
 }

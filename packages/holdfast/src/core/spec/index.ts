@@ -13,6 +13,7 @@ export type { ParsedFleet } from "./parse-fleet.ts";
 export { holdsSecret, isSecretSetting, isSecretVariable, maskArguments, maskSecrets } from "./secrets.ts";
 export { fleetJsonSchema } from "./json-schema.ts";
 export {
+  isInRanges,
   isIpv4,
   lastAddress,
   mayBePublic,

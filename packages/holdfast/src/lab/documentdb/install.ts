@@ -1,4 +1,5 @@
 import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
 import { chmod, mkdir, readdir, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -33,8 +34,9 @@ export async function installDocumentdb(
   logProgress: (text: string) => void,
 ): Promise<Installation> {
   const found = findDocumentdb(process.env);
-  if (found !== undefined) return { binaries: found, isNew: false };
   const folder = documentdbFolder(process.env);
+  const isOutdated = found === join(folder, BIN) && !existsSync(join(folder, PACKAGE_LIST));
+  if (found !== undefined && !isOutdated) return { binaries: found, isNew: false };
   const staging = `${folder}.${process.pid}`;
   try {
     await mkdir(join(staging, "apt"), { recursive: true });

@@ -49,8 +49,3 @@ export interface RemoteLocation {
   /** Timeout for one object. */
   readonly timeoutMs: number;
 }
-
-/** Returns how long a connection may be silent. A target that lost power doesn't close its connections, and TCP can take minutes to notice. */
-export function silenceLimitMs(timeoutMs: number): number {
-  return timeoutMs / 10;
-}

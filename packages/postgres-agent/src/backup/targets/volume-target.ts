@@ -1,7 +1,7 @@
 import { lookup } from "node:dns/promises";
 import { request } from "node:https";
 import { signRequest } from "./signature.ts";
-import { silenceLimitMs, type BackupTarget, type StoredObject } from "./target.ts";
+import type { BackupTarget, StoredObject } from "./target.ts";
 import { OBJECTS_PATH } from "./volume-server.ts";
 
 export interface VolumeLocation {
@@ -62,7 +62,8 @@ export class VolumeTarget implements BackupTarget {
             "content-length": content.length,
             date: new Date().toUTCString(),
           },
-          timeout: silenceLimitMs(timeoutMs),
+          // Limits silence: a site that lost power doesn't close its connections, and TCP can take minutes to notice.
+          timeout: timeoutMs / 10,
           signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
         },
         (response) => {

@@ -11,6 +11,12 @@ describe("database-port (R64, B7)", () => {
       findings: ["warning sites[1]"],
     },
     {
+      what: "warns of ranges that don't contain the site's own address",
+      example: "ratings",
+      edits: [["dataHost: 10.20.0.12", "dataHost: 172.16.0.12"]],
+      findings: ["warning sites[1].network.addressSpaces"],
+    },
+    {
       what: "ignores a store at a single site",
       example: "ratings",
       edits: [

@@ -1,3 +1,4 @@
+import { isInRanges, mayBePublic } from "../../spec/index.ts";
 import type { DesignRule } from "../rule.ts";
 
 export const databasePort: DesignRule = {
@@ -17,14 +18,25 @@ export const databasePort: DesignRule = {
       );
       return members.size > 1 ? [{ store, members }] : [];
     });
-    for (const [index, { name, network }] of sites.entries()) {
-      const open = replicated.find(({ members }) => members.has(name));
-      if (open === undefined || network.addressSpaces.length > 0) continue;
-      yield {
-        path: ["sites", index],
-        message: `${open.store.name} accepts connections from any address, because the address ranges of ${name} are unknown`,
-        hint: "Add network: { addressSpaces: [...] } with the ranges that this site's connections come from, usually those of its nodes.",
-      };
+    for (const [index, { name, network, addresses }] of sites.entries()) {
+      const store = replicated.find(({ members }) => members.has(name))?.store.name;
+      if (store === undefined) continue;
+      const { dataHost, kubernetesApi } = addresses.peering;
+      const outside = [dataHost, kubernetesApi?.host].find(
+        (host) => host !== undefined && !mayBePublic(host) && !isInRanges(host, network.addressSpaces),
+      );
+      if (network.addressSpaces.length === 0)
+        yield {
+          path: ["sites", index],
+          message: `${store} accepts connections from any address, because the address ranges of ${name} are unknown`,
+          hint: "Add network: { addressSpaces: [...] } with the ranges that this site's connections come from, usually those of its nodes.",
+        };
+      else if (outside !== undefined)
+        yield {
+          path: ["sites", index, "network", "addressSpaces"],
+          message: `${name} has the address ${outside} outside these ranges, so the other sites may block its replication of ${store}`,
+          hint: "List all private ranges of this site, including those of its nodes and load balancers.",
+        };
     }
   },
 };

@@ -70,7 +70,7 @@ const deployer: Persona = {
   id: "deployer",
   role: "holdfast-deployer",
   about:
-    "Used by the pipeline. Can write rendered objects and Secrets. Can't get Secrets or run commands in pods, but its workloads can read any Secret of their namespace.",
+    "Used by the pipeline. Can write rendered objects, including roles and Secrets. Through those, it can gain any permission in holdfast's and the application's namespaces.",
   clusterRules: ({ namespaces }) =>
     namedRule({ apiGroup: "", resource: "namespaces" }, namespaces, ["get", "create", "patch"]),
   namespaceRules: (facts, namespace) => [

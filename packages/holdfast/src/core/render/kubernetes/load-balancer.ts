@@ -1,4 +1,4 @@
-import { isIpv4, parseIpv4, parseIpv4Range, rangeContains } from "../../spec/index.ts";
+import { isInRanges, isIpv4, parseIpv4 } from "../../spec/index.ts";
 import type { Fleet } from "../../spec/index.ts";
 import type { SiteContext } from "./context.ts";
 import { isAks } from "./platforms.ts";
@@ -55,12 +55,7 @@ function internalWhereOwn(context: SiteContext, host: string | undefined) {
   const network = [...fleet.sites, ...(fleet.witness ? [fleet.witness] : [])].find(
     (each) => each.name === name,
   )?.network;
-  const first = parseIpv4(host ?? "");
-  const isOwn = network?.addressSpaces.some((text) => {
-    const range = parseIpv4Range(text);
-    return range !== undefined && first !== undefined && rangeContains(range, { first, prefix: 32 });
-  });
-  return isOwn === true ? internalOnly(context, host) : {};
+  return isInRanges(host ?? "", network?.addressSpaces ?? []) ? internalOnly(context, host) : {};
 }
 
 /**

@@ -1,4 +1,4 @@
-# Used by the pipeline. Can write rendered objects and Secrets. Can't get Secrets or run commands in pods, but its workloads can read any Secret of their namespace.
+# Used by the pipeline. Can write rendered objects, including roles and Secrets. Through those, it can gain any permission in holdfast's and the application's namespaces.
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 apiVersion: v1
 kind: ServiceAccount
