@@ -205,7 +205,7 @@ describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast
     it("can't create an index, which would outlast a rollback", async () => {
       const client = open();
       const session = await begin(client);
-      await expect(client.db().collection("stock").createIndex({ n: 1 }, { session })).rejects.toMatchObject({
+      await expect(client.db().collection("stock").createIndex({ n: 1 }, {}, { session })).rejects.toMatchObject({
         code: 263,
       });
       await until(WRITING, 0);

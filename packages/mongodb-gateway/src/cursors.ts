@@ -16,8 +16,9 @@ const FIRST_BATCH_SIZE = 101;
 
 /** Estimates from a page how many documents fit into `PAGE_BYTES`. Drivers accept pages with fewer documents than they asked for. */
 export function batchSizeAfter(page: Uint8Array): number {
-  const { cursor } = deserialize(page, { fieldsAsRaw: { firstBatch: true, nextBatch: true } });
-  const { length } = (cursor.firstBatch ?? cursor.nextBatch) as readonly unknown[];
+  const parsed = deserialize(page, { fieldsAsRaw: { firstBatch: true, nextBatch: true } });
+  const { firstBatch, nextBatch } = parsed["cursor"] as Readonly<Record<string, readonly unknown[]>>;
+  const { length } = firstBatch ?? nextBatch ?? [];
   return length === 0 ? FIRST_BATCH_SIZE : Math.ceil((length * PAGE_BYTES) / page.length);
 }
 

@@ -122,11 +122,12 @@ export class Transactions {
 function rollBack(transaction: CheckedOut | undefined): void {
   if (transaction === undefined) return;
   // A rollback would wait for the running statement, and keep the locks until then.
-  if (transaction.connection.isBusy) return transaction.release(true);
-  transaction.connection.run({ text: "rollback" }).then(
-    () => transaction.release(),
-    () => transaction.release(true),
-  );
+  if (transaction.connection.isBusy) transaction.release(true);
+  else
+    transaction.connection.run({ text: "rollback" }).then(
+      () => transaction.release(),
+      () => transaction.release(true),
+    );
 }
 
 function keyOf({ session }: WriteId): string {
