@@ -32,7 +32,7 @@ export function requireDocumentdb(
       {
         code: "image-part-missing",
         message: "holdfast-documentdb needs PostgreSQL with DocumentDB from Debian's packages, which aren't installed",
-        hint: "Run holdfast lab install documentdb, without HOLDFAST_DOCUMENTDB_BIN_DIR.",
+        hint: "Run holdfast lab install documentdb. If HOLDFAST_DOCUMENTDB_BIN_DIR is set, unset it first.",
       },
     ]);
   const architecture = installed.packages.find((each) => each.architecture !== "all")?.architecture;

@@ -52,6 +52,14 @@ Credentials are read from ~/.docker/config.json (docker login, az acr login), pr
         "write the images to a tar file, for a site without network access (ctr images import, docker load, skopeo copy)",
       ),
   ).action(async (file: string, names: readonly string[], options: Options) => {
+    if (recipes.some(({ name }) => name === file))
+      throw new HoldfastError([
+        {
+          code: "usage",
+          message: `"${file}" is an image, but the first argument is the file to write`,
+          hint: `Run: holdfast images save images.tar ${file}`,
+        },
+      ]);
     await save(file, chosen(names), options, terminal);
   });
 };

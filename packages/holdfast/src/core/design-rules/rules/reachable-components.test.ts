@@ -5,6 +5,12 @@ import { reachableComponents } from "./reachable-components.ts";
 describe("reachable-components (R14, R36, R141)", () => {
   testRule(reachableComponents, [
     {
+      what: "reports an unused store with MongoDB's API, and not its gateway",
+      example: "ratings-mongodb",
+      edits: [["      connectsTo: [ratings-db]\n", ""]],
+      findings: ["warning stores[0].name"],
+    },
+    {
       what: "refuses an application that users do not reach",
       example: "ratings",
       edits: [

@@ -1,3 +1,4 @@
+import { gatewayOf } from "../../spec/index.ts";
 import type { DesignRule } from "../rule.ts";
 
 export const reachableComponents: DesignRule = {
@@ -18,7 +19,10 @@ export const reachableComponents: DesignRule = {
       };
     }
     const used = new Set(components.flatMap((component) => component.connectsTo));
+    const gateways = new Set(stores.map(gatewayOf));
     for (const [index, { name, ports, service }] of components.entries()) {
+      // A gateway isn't in the fleet file, so its store is reported instead.
+      if (gateways.has(name)) continue;
       if (ports.length === 0 || exposed(index) || service === "load-balancer" || used.has(name)) continue;
       yield {
         path: ["application", "components", index, "name"],
@@ -26,8 +30,9 @@ export const reachableComponents: DesignRule = {
         hint: "Add it to `connectsTo` of the components that need it, or expose it.",
       };
     }
-    for (const [index, { name }] of stores.entries()) {
-      if (used.has(name)) continue;
+    for (const [index, store] of stores.entries()) {
+      const { name } = store;
+      if (used.has(gatewayOf(store) ?? name)) continue;
       yield {
         path: ["stores", index, "name"],
         message: `no component uses the store ${name}`,

@@ -114,7 +114,7 @@ export class IssueTranslator {
 
   #missing(path: Path, options: readonly string[] = []): Problem {
     const parent = path.slice(0, -1);
-    const hint = options.length > 0 ? `Use one of ${options.join(", ")}.` : undefined;
+    const hint = options.length > 0 ? `Use one of ${options.join(", ")}.` : MISSING_HINTS.get(path.at(-1));
     const where = parent.length === 0 ? "the file" : `"${formatPath(parent)}"`;
     return this.#problem("missing-key", path, `the key "${String(path.at(-1))}" is missing in ${where}`, hint);
   }
@@ -136,6 +136,13 @@ export class IssueTranslator {
     return { code, message, ...(hint === undefined ? {} : { hint }), at, path: formatPath(path) };
   }
 }
+
+const MISSING_HINTS = new Map<unknown, string>([
+  [
+    "members",
+    "List the members of the replica set. For MongoDB's API with automatic failover between two sites, use engine: documentdb.",
+  ],
+]);
 
 const ROOT_HINT = "A fleet file is a map with keys such as sites and stores. To create one, run: holdfast init";
 

@@ -123,14 +123,16 @@ export const ipv4Range = shared(() =>
   ),
 );
 
+/** A mistyped address, such as 10.0.0.312, would otherwise pass as a DNS name. */
+const isNameOrIpv4 = (host: string): boolean => !/^[\d.]+$/.test(host) || isIpv4(host);
+const WRONG_IPV4 = { error: "expected an IPv4 address with four numbers up to 255" };
+
 const HOST_PORT = /^[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?(?::\d{1,5})?$/;
 
 /** `host` or `host:port`; the default port depends on the service. */
 export const hostPort = shared(() =>
   text("an address such as 192.0.2.10, 192.0.2.10:8080 or api.example:6443", HOST_PORT, 260)
-    .refine((value) => !/^[\d.]+(?::|$)/.test(value) || isIpv4(value.split(":")[0] ?? ""), {
-      error: "expected an IPv4 address with four numbers up to 255",
-    })
+    .refine((value) => isNameOrIpv4(value.split(":")[0] ?? ""), WRONG_IPV4)
     .refine((value) => Number(value.split(":")[1] ?? 1) >= 1 && Number(value.split(":")[1] ?? 1) <= 65_535, {
       error: "expected a port between 1 and 65535",
     })
@@ -140,7 +142,7 @@ export const hostPort = shared(() =>
     }),
 );
 
-export const host = shared(() => text("an IPv4 address or a DNS name", DNS_NAME, 253));
+export const host = shared(() => text("an IPv4 address or a DNS name", DNS_NAME, 253).refine(isNameOrIpv4, WRONG_IPV4));
 
 /** Path characters of RFC 3986, except that characters with a meaning in shells or pipelines must be written as %XX. */
 const PATH = String.raw`[\w.~%+,=:@/-]`;
