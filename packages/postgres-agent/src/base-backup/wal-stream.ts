@@ -74,7 +74,7 @@ export class WalStream {
     this.#connection = connection as CopyConnection;
     connection.once("copyDone", () => {
       // Respond at once: the server uses a whole core while it waits, and the sink's target may be the site that was just lost.
-      // While the queue is full, this message isn't read, and the server waits until the sink's request times out.
+      // Under backpressure the socket is paused, so we see CopyDone only after the upload finishes or times out.
       this.#connection?.endCopyFrom();
       this.#connection = undefined;
       // Write the received WAL first, or every retry would stop at the same segment.
