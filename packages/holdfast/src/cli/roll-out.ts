@@ -1,10 +1,9 @@
-import { createHash } from "node:crypto";
 import { InvalidArgumentError, Option } from "commander";
 import type { Command } from "commander";
 import { realClock } from "../adapters/system/index.ts";
 import { HoldfastError } from "../base/index.ts";
 import { formatDuration, parseDurationMs } from "../core/spec/index.ts";
-import { applyFleet, isUpToDate } from "../rollout/index.ts";
+import { applyFleet, isUpToDate, sourceOf } from "../rollout/index.ts";
 import type { SiteResult } from "../rollout/index.ts";
 import { confirm } from "./confirm.ts";
 import { interruptible } from "./interruptible.ts";
@@ -62,7 +61,7 @@ interface RollOut {
 
 /** Shows the plan, asks for confirmation, applies it site by site, and prints the results. Returns true if every site is up to date and healthy. */
 export async function rollOut(
-  { found, observed, options, note, source = digestOf(found.fleet), prepare }: RollOut,
+  { found, observed, options, note, source = sourceOf(found), prepare }: RollOut,
   terminal: Terminal,
 ): Promise<boolean> {
   const { format, yes = false, soak, timeout, wait } = options;
@@ -106,10 +105,6 @@ export async function rollOut(
     terminal.out(`\n${all.map((result) => describeResult(result, terminal)).join("\n")}\n`);
   terminal.exitWith(all.every(({ outcome }) => ["applied", "written", "unchanged"].includes(outcome.kind)) ? 0 : 1);
   return all.every(({ outcome }) => ["applied", "unchanged"].includes(outcome.kind));
-}
-
-function digestOf(fleet: FleetPlaces["fleet"]): string {
-  return createHash("sha256").update(JSON.stringify(fleet)).digest("hex");
 }
 
 /** Refuse a rollout that can't complete. */

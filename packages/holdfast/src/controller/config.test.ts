@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { unwrap } from "../base/index.ts";
 import { kubernetesFamily, renderedSites } from "../core/render/kubernetes/index.ts";
-import { fleetNamed } from "../core/render/testing/examples.ts";
+import { fleetNamed, fleetOf } from "../core/render/testing/examples.ts";
+import { releasedConfig, releasedFleetFile } from "../core/stored-formats/testing/released-config.ts";
 import { parseControllerConfig } from "./config.ts";
 
 describe("a controller's configuration", () => {
@@ -28,6 +30,22 @@ describe("a controller's configuration", () => {
       .map(({ content }) => (parse(content) as { data: Record<string, string> }).data["config.json"] ?? "");
     expect(configs).toHaveLength(rendered.sites.length + 1);
     for (const config of configs) expect(parseControllerConfig(config)).toMatchObject({ ok: true });
+  });
+
+  it("reads the release's file into the fields of today's fleet", () => {
+    const { fleet: read } = unwrap(parseControllerConfig(releasedConfig));
+    const { name, objectives, traffic, sites, witness, stores } = fleetOf(releasedFleetFile);
+    expect(read).toMatchObject({
+      name,
+      objectives,
+      traffic,
+      sites: sites.map(({ addresses }) => ({ addresses })),
+      witness: { addresses: witness?.addresses },
+      application: { namespace: "shop", cronJobStores: ["orders"] },
+    });
+    // The file has constants instead of the database's settings.
+    const [orders, ...others] = stores;
+    expect([{ ...orders, tls: "require", extensions: [] }, ...others]).toMatchObject(read.stores);
   });
 
   it("is refused if it isn't JSON", () => {

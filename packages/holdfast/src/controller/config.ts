@@ -1,8 +1,9 @@
 import { err, ok } from "../base/index.ts";
 import type { Result } from "../base/index.ts";
 import type { ControlledFleet, SiteName } from "../core/spec/index.ts";
+import type { StoredControllerConfig } from "../core/stored-formats/index.ts";
 
-/** Configuration of a controller. core/render/kubernetes writes it into the ConfigMap `holdfast-config`. */
+/** Configuration of a controller. It is read from a `StoredControllerConfig`. */
 export interface ControllerConfig {
   readonly site: SiteName;
   readonly role: "site" | "witness";
@@ -14,18 +15,18 @@ export interface ControllerConfig {
  * expected structure, and that the fleet contains the named site.
  */
 export function parseControllerConfig(text: string): Result<ControllerConfig, string> {
-  let read: Partial<Record<keyof ControllerConfig, unknown>> | null;
+  let read: Partial<Record<keyof StoredControllerConfig, unknown>> | null;
   try {
     read = JSON.parse(text) as typeof read;
   } catch {
     return err("it is not JSON");
   }
   const { site, role, fleet } = read ?? {};
-  const { sites, witness, traffic, stores, application } = (fleet ?? {}) as Partial<ControlledFleet>;
+  const { sites, witness, traffic, stores, application } = (fleet ?? {}) as Partial<StoredControllerConfig["fleet"]>;
   if (!sites || !traffic || !stores || !application) return err("`fleet` is not a parsed fleet file");
   const places = role === "witness" ? (witness ? [witness] : []) : sites;
   if (role !== "site" && role !== "witness") return err("`role` is neither site nor witness");
   if (!places.some((place) => place.name === site))
     return err(`the fleet has no ${role} named ${JSON.stringify(site)}`);
-  return ok({ site: site as SiteName, role, fleet: fleet as ControlledFleet });
+  return ok({ site: site as SiteName, role, fleet: fleet as StoredControllerConfig["fleet"] });
 }

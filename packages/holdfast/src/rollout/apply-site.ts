@@ -8,7 +8,7 @@ import type { SitePlan, TargetSite } from "./observe-site.ts";
 import { ownedObjects } from "./plan-site.ts";
 import { withoutFinishedJobs } from "./finished-jobs.ts";
 import { digestOf, recordRevision } from "./revisions.ts";
-import type { Revision } from "./revisions.ts";
+import type { Revision } from "../core/stored-formats/index.ts";
 import { requireResponse } from "./require-response.ts";
 import { RolloutError } from "./rollout-report.ts";
 import type { RolloutProgress } from "./rollout-report.ts";

@@ -2,26 +2,11 @@ import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { assert, version } from "../base/index.ts";
 import { REVISION_NAMES, SYSTEM_NAMESPACE } from "../core/cluster-objects/index.ts";
+import type { ParsedFleet } from "../core/spec/index.ts";
+import { revisionSource } from "../core/stored-formats/index.ts";
+import type { Revision } from "../core/stored-formats/index.ts";
 import type { DeploymentTarget, KubernetesObject, Manifest, ObjectReference } from "../ports/index.ts";
 import { mapAtOnce } from "./at-once.ts";
-
-/** A successful rollout at a site: its manifests were applied, and the site became healthy. */
-export interface Revision {
-  /** Number of the rollout, counted for the whole fleet. All sites that a rollout changed have the same number. */
-  readonly number: number;
-  /** ISO 8601. */
-  readonly at: string;
-  /** User who applied it, for example `alice@laptop`. */
-  readonly by: string;
-  /** The version of holdfast that rendered it. */
-  readonly version: string;
-  /** Digest of the manifests. */
-  readonly digest: string;
-  /** Digest of the fleet file. Equal for all revisions of the same file. Absent for a lab's first revision. */
-  readonly source?: string;
-  /** For example `rollback to revision 3`. */
-  readonly note?: string;
-}
 
 export interface StoredRevision extends Revision {
   readonly manifests: () => readonly Manifest[];
@@ -46,9 +31,16 @@ async function slotFor(cluster: DeploymentTarget, number: number, signal: AbortS
 }
 
 export function digestOf(manifests: readonly Manifest[]): string {
-  return createHash("sha256")
-    .update(JSON.stringify(withoutSecrets(manifests)))
-    .digest("hex");
+  return sha256(JSON.stringify(withoutSecrets(manifests)));
+}
+
+/** Returns the `source` of the revisions that deploy this fleet file. */
+export function sourceOf(parsed: ParsedFleet): string {
+  return sha256(revisionSource(parsed));
+}
+
+function sha256(text: string): string {
+  return createHash("sha256").update(text).digest("hex");
 }
 
 /** Returns the stored revisions, newest first. */
@@ -65,12 +57,16 @@ export async function readRevisions(
 
 /**
  * Returns the revision that `holdfast rollback` restores: the newest one with a different fleet file. Newer revisions with the current file only reverted
- * manual changes or updated a site that had been unreachable.
+ * manual changes or updated a site that had been unreachable. A revision that repeats its site's manifests is ignored, even with a new `source`: the
+ * file was only reworded, or another version computed the digest. `bySite` has each site's revisions, newest first.
  */
-export function revisionBefore(revisions: readonly Revision[]): Revision | undefined {
-  const sourceOf = ({ source, number }: Revision): string => source ?? String(number);
-  const [newest, ...others] = revisions.toSorted((a, b) => b.number - a.number);
-  return newest && others.find((each) => sourceOf(each) !== sourceOf(newest));
+export function revisionBefore(bySite: readonly (readonly Revision[])[]): Revision | undefined {
+  const fileOf = ({ source, number }: Revision): string => source ?? String(number);
+  const newestFirst = (a: Revision, b: Revision): number => b.number - a.number;
+  const changes = bySite.flatMap((kept) => kept.filter(({ digest }, index) => digest !== kept[index + 1]?.digest));
+  const [current] = changes.sort(newestFirst);
+  const all = bySite.flat().sort(newestFirst);
+  return current && all.find((each) => each.number < current.number && fileOf(each) !== fileOf(current));
 }
 
 export async function deleteRevisions(cluster: DeploymentTarget, signal?: AbortSignal): Promise<void> {
@@ -92,17 +88,18 @@ function parse(object: KubernetesObject): StoredRevision {
 export async function recordRevision(
   cluster: DeploymentTarget,
   manifests: readonly Manifest[],
-  revision: Omit<Revision, "digest" | "version">,
+  { number, at, by, note, source }: Omit<Revision, "digest" | "version">,
   signal: AbortSignal,
 ): Promise<boolean> {
   const packed = gzipSync(JSON.stringify(withoutSecrets(manifests)));
   if (packed.length > LARGEST_BYTES) return false;
-  const stored: Revision = { ...revision, version, digest: digestOf(manifests) };
+  const optional = { ...(note !== undefined && { note }), ...(source !== undefined && { source }) };
+  const stored: Revision = { number, at, by, ...optional, version, digest: digestOf(manifests) };
   // Don't use the fleet's labels, or a rollout would delete the object.
   const labels = { "app.kubernetes.io/managed-by": "holdfast-rollout" };
   const data = { "revision.json": JSON.stringify(stored) };
   const binaryData = { "manifests.json.gz": packed.toString("base64") };
-  const name = await slotFor(cluster, revision.number, signal);
+  const name = await slotFor(cluster, number, signal);
   await cluster.apply(
     {
       apiVersion: "v1",

@@ -1,5 +1,5 @@
 import { readRevisions } from "../../rollout/index.ts";
-import type { Revision } from "../../rollout/index.ts";
+import type { Revision } from "../../core/stored-formats/index.ts";
 import type { Register } from "../command.ts";
 import { namedFile } from "../file-argument.ts";
 import { findDeploymentTargets } from "../site-clusters.ts";

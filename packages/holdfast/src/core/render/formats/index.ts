@@ -1,4 +1,3 @@
-export { canonicalJson } from "./canonical-json.ts";
 export { markdownText } from "./markdown.ts";
 export { prettyJson } from "./pretty-json.ts";
 export { shellScript } from "./shell-script.ts";

@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
-import type { Fleet } from "../../spec/index.ts";
-import { fleetNamed } from "../testing/examples.ts";
+import type { Fleet, SiteName } from "../../spec/index.ts";
+import { releasedConfig, releasedFleetFile } from "../../stored-formats/testing/released-config.ts";
+import { fleetNamed, fleetOf } from "../testing/examples.ts";
 import { controllersView } from "./controllers-view.ts";
-import { kubernetesFamily, renderedSites } from "./index.ts";
+import { kubernetesFamily, renderedSites, renderSite } from "./index.ts";
 
 const fleet = fleetNamed("ratings-azure-stack-hub");
 
@@ -27,6 +28,12 @@ it.each(Object.entries(elsewhere))("%s changes no file of a cluster", (_, change
   const changed = { ...fleet, ...change };
   expect(changed).not.toEqual(fleet);
   expect(contents(changed)).toEqual(contents(fleet));
+});
+
+it("renders the same config.json as the release, so that no controller restarts because of its format", () => {
+  const manifests = renderSite(fleetOf(releasedFleetFile), "north" as SiteName);
+  const config = manifests.find(({ metadata }) => metadata.name === "holdfast-config");
+  expect(config?.["data"]).toEqual({ "config.json": releasedConfig });
 });
 
 it("what a controller acts on changes its configuration, and restarts it", () => {

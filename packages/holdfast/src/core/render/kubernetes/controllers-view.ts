@@ -1,6 +1,5 @@
-import { cronJobStores } from "../../spec/index.ts";
-import type { ControlledFleet, ControlledMember, Fleet, Store } from "../../spec/index.ts";
-import { canonicalJson } from "../formats/index.ts";
+import type { Fleet } from "../../spec/index.ts";
+import { canonicalJson, storedFleet } from "../../stored-formats/index.ts";
 import { digest } from "./digest.ts";
 
 /** The part of the fleet that controllers read; the same at every site. */
@@ -16,30 +15,8 @@ export interface ControllersView {
  * built, because each site has the list of all sites, and a ConfigMap is limited to 1 MiB, which must be enough for a thousand sites.
  */
 export function controllersView(fleet: Fleet): ControllersView {
-  const { name, objectives, sites, witness, stores, traffic } = fleet;
-  const { namespace } = fleet.application;
-  const followed = cronJobStores(fleet);
-  const view: ControlledFleet = {
-    name,
-    objectives,
-    sites: sites.map(inView),
-    ...(witness === undefined ? {} : { witness: inView(witness) }),
-    application: { namespace, ...(followed.length === 0 ? {} : { cronJobStores: followed }) },
-    stores: stores.map(withoutTuning),
-    traffic,
-  };
+  const view = storedFleet(fleet);
   return { json: byLine(view), digest: digest(canonicalJson(view)) };
-}
-
-function inView({ name, addresses }: ControlledMember): ControlledMember {
-  return { name, addresses };
-}
-
-/** Database settings only affect the database's own pod. */
-function withoutTuning(store: Store): Store {
-  if (store.engine !== "postgresql") return store;
-  const { connections: _connections, locale: _locale, roles: _roles, mongodbGateway: _gateway, ...rest } = store;
-  return { ...rest, tls: "require", parameters: {}, extensions: [] };
 }
 
 function byLine(fleet: object): string {
