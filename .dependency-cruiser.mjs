@@ -36,7 +36,7 @@ const coreRooms = {
   health: ["spec"],
   traffic: ["spec", "health"],
   quorum: [],
-  failover: ["spec", "health", "quorum"],
+  failover: ["spec", "stored-formats", "health", "quorum"],
   workflows: ["spec", "traffic", "failover"],
   "fault-analysis": ["spec", "azure-stack-hub", "traffic", "failover"],
   "design-rules": ["cluster-objects", "spec", "azure-stack-hub", "fault-analysis"],
@@ -72,7 +72,7 @@ const otherPackages = {
   ],
   lab: ["packages/pocket-cluster/src/index.ts"],
   "site-secrets": ["packages/pocket-cluster/src/api/pki/certificate.ts", "packages/postgres-agent/src/tls.ts"],
-  cli: ["packages/pocket-cluster/src/api/pki/certificate.ts"],
+  cli: ["packages/postgres-agent/src/backup/contract.ts", "packages/pocket-cluster/src/api/pki/certificate.ts"],
 };
 /** Failover decisions read the state that the agent reports. The model that proves them runs the agent's own fencing rules. */
 const rulesOfOthers = {

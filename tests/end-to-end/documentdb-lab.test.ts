@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { tryFaultWithDrivers } from "../../packages/holdfast/benches/failover.ts";
+import { tryFaultWithDrivers } from "../../packages/holdfast/benches/fault-trial.ts";
 import { faultNamed } from "../../packages/holdfast/benches/faults.ts";
 import type { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
 import { skipWithoutDocumentdb } from "./documentdb-servers.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { storedRatings } from "../../packages/holdfast/benches/failover.ts";
+import { storedRatings } from "../../packages/holdfast/benches/fault-trial.ts";
 import type { LabStatus } from "../../packages/holdfast/src/lab/index.ts";
 import { scaleControllers } from "../../packages/holdfast/benches/faults.ts";
 import type { LabSession } from "../../packages/holdfast/benches/lab-session.ts";

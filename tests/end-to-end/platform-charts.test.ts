@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { installedAt } from "../../packages/holdfast/src/core/render/helm/platform/platform-files.ts";
+import { installedAt } from "../../packages/holdfast/src/core/render/helm/platform/addons.ts";
 import { fleetNamed, fleets } from "../../packages/holdfast/src/core/render/testing/examples.ts";
 import { KubernetesApiServer, skipWithoutKubernetes } from "./kubernetes-api-server.ts";
 

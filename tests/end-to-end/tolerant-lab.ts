@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { parseDocument } from "yaml";
 import type { YAMLMap, YAMLSeq } from "yaml";
-import { tryFault } from "../../packages/holdfast/benches/failover.ts";
+import { tryFault } from "../../packages/holdfast/benches/fault-trial.ts";
 import { faultNamed } from "../../packages/holdfast/benches/faults.ts";
 import { exampleWith, LabSession } from "../../packages/holdfast/benches/lab-session.ts";
 

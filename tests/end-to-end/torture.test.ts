@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { faultNamed } from "../../packages/holdfast/benches/faults.ts";
 import { exampleWith, LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import { torture } from "../../packages/holdfast/benches/torture.ts";
+import { torture } from "../../packages/holdfast/benches/torture/torture.ts";
 import type { ApplicationReport } from "../../packages/holdfast/benches/torture/application.ts";
 import { describeRound, type Round } from "../../packages/holdfast/benches/torture/summary.ts";
 import { skipWithoutDocumentdb } from "./documentdb-servers.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import { connectKubeconfig } from "../src/adapters/kubernetes/index.ts";
-import type { BackupStatus } from "../src/ports/index.ts";
+import type { BackupStatus } from "@holdfast/postgres-agent/backup-contract";
 import type { LabSession } from "./lab-session.ts";
 import { storeUrls } from "./store-urls.ts";
 

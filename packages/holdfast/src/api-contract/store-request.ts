@@ -1,6 +1,6 @@
 import { err, ok } from "../base/index.ts";
 import type { Result } from "../base/index.ts";
-import type { OperatorRequest, PossibleLoss } from "../core/failover/index.ts";
+import type { OperatorRequest, PossibleLoss } from "../core/stored-formats/index.ts";
 
 /**
  * Operators request a change of primary through a ConfigMap in a site's holdfast-system namespace. So Kubernetes RBAC controls access, and no other

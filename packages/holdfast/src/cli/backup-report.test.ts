@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { BackupStatus } from "../ports/index.ts";
+import type { BackupStatus } from "@holdfast/postgres-agent/backup-contract";
 import type { Place } from "./site-clusters.ts";
 import { formatBackups, summarizeBackups } from "./backup-report.ts";
 

@@ -1,4 +1,4 @@
-import type { ArchiveStatus, BackupStatus } from "../ports/index.ts";
+import type { ArchiveStatus, BackupStatus } from "@holdfast/postgres-agent/backup-contract";
 import type { StoreBackups } from "./backup-status.ts";
 
 /** A backup program reports every 15 seconds. The margin allows for clock skew. */

@@ -2,7 +2,7 @@ import { newestReport } from "../api-contract/index.ts";
 import { HoldfastError } from "../base/index.ts";
 import { backupNames } from "../core/cluster-objects/index.ts";
 import type { SiteName } from "../core/spec/index.ts";
-import type { BackupRequest } from "../ports/index.ts";
+import type { BackupRequest } from "@holdfast/postgres-agent/backup-contract";
 import { reportsOf } from "./request-change.ts";
 import { readSiteStatuses } from "./read-site-statuses.ts";
 import {

@@ -1,6 +1,5 @@
 export type * from "./address-lookup.ts";
 export type * from "./api-server.ts";
-export type * from "./backup-contract.ts";
 export * from "./cluster.ts";
 export type * from "./database-connector.ts";
 export type * from "./database-control.ts";

@@ -1,5 +1,5 @@
 import type { Clock, Random } from "../base/index.ts";
-import type { OperatorRequest } from "../core/failover/index.ts";
+import type { OperatorRequest } from "../core/stored-formats/index.ts";
 import type { SiteName } from "../core/spec/index.ts";
 import type { DatabaseControl, Log, PeerClusters } from "../ports/index.ts";
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ArchiveStatus } from "../../ports/index.ts";
+import type { ArchiveStatus } from "@holdfast/postgres-agent/backup-contract";
 import { readFleetBackups } from "../backup-status.ts";
 import { confirm } from "../confirm.ts";
 import { restoreStore } from "../restore-store.ts";

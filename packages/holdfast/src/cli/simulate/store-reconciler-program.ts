@@ -1,6 +1,7 @@
 import { StoreReconciler } from "../../controller/index.ts";
 import { evaluateRequest, failoverSettings } from "../../core/failover/index.ts";
-import type { FailoverRules, OperatorRequest } from "../../core/failover/index.ts";
+import type { FailoverRules } from "../../core/failover/index.ts";
+import type { OperatorRequest } from "../../core/stored-formats/index.ts";
 import type { Fleet, PostgresqlStore, SiteName } from "../../core/spec/index.ts";
 import type { SitePorts, SiteProgram } from "../../simulator/index.ts";
 

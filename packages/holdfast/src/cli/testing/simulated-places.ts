@@ -10,7 +10,8 @@ import type { SiteStatus, StoreAnswer, StoreRequest, StoreStatus } from "../../a
 import { unwrap } from "../../base/index.ts";
 import { REGISTER_NAMESPACE, SYSTEM_NAMESPACE } from "../../core/cluster-objects/index.ts";
 import { parseFleetDocument } from "../../core/spec/index.ts";
-import { ClusterError, type BackupStatus } from "../../ports/index.ts";
+import { ClusterError } from "../../ports/index.ts";
+import { type BackupStatus } from "@holdfast/postgres-agent/backup-contract";
 import { SimulatedCluster } from "../../simulator/index.ts";
 import type { FleetPlaces, Place } from "../site-clusters.ts";
 

@@ -15,7 +15,7 @@ export {
 export type { PrimaryMemory } from "./primary.ts";
 export { rebuiltLease } from "./rebuild.ts";
 export { progressAfterRemoval, evaluateRequest, requestProgress } from "./requests.ts";
-export type { OperatorRequest, PossibleLoss, RequestResult, RequestContext, RequestStep } from "./requests.ts";
+export type { RequestResult, RequestContext, RequestStep } from "./requests.ts";
 export { failoverRules } from "./rules.ts";
 export type { FailoverRules } from "./rules.ts";
 export { failoverSettings } from "./settings.ts";

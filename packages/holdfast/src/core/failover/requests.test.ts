@@ -1,7 +1,8 @@
 import type { DatabaseState } from "@holdfast/postgres-agent/contract";
 import { describe, expect, it } from "vitest";
 import { progressAfterRemoval, applyTransition, evaluateRequest, firstLease, requestProgress } from "./index.ts";
-import type { Lease, OperatorRequest, RequestContext, RequestStep } from "./index.ts";
+import type { Lease, RequestContext, RequestStep } from "./index.ts";
+import type { OperatorRequest } from "../stored-formats/index.ts";
 import { at, electing, inWords, portland, seattle, serving, settings, tacoma } from "./testing/samples.ts";
 
 const now = new Date("2026-01-01T00:01:00.000Z");

@@ -1,5 +1,5 @@
 import { unreachable } from "../../base/index.ts";
-import type { OperatorRequest } from "../../core/failover/index.ts";
+import type { OperatorRequest } from "../../core/stored-formats/index.ts";
 import type { World } from "../world/world.ts";
 import { describeFault } from "./fault.ts";
 import type { Fault, TimedFault } from "./fault.ts";

@@ -1,4 +1,4 @@
-import type { OperatorRequest } from "../../core/failover/index.ts";
+import type { OperatorRequest } from "../../core/stored-formats/index.ts";
 import type { SiteName } from "../../core/spec/index.ts";
 import type { DatabaseControl, DatabaseState, DesiredDatabase, Log, LogFields } from "../../ports/index.ts";
 import { SimulatedAgent } from "../database/agent.ts";

@@ -1,5 +1,5 @@
 export { helmFamily } from "./files.ts";
-export { addonsAt, renderAddon } from "./platform/platform-files.ts";
+export { addonsAt, renderAddon } from "./platform/addons.ts";
 export { ingressDeployment } from "./platform/ingress-controllers.ts";
 export { databaseImages } from "./mirror/database-images.ts";
 export { mirrorFiles, ownImages } from "./mirror/mirror-lists.ts";

@@ -2,7 +2,7 @@ import { rebootTimes } from "../../azure-stack-hub/index.ts";
 import type { Fleet } from "../../spec/index.ts";
 import { membersOf } from "../../spec/index.ts";
 import { shellQuote } from "../formats/index.ts";
-import { chartsAt } from "./mirror/mirror-lists.ts";
+import { chartsAt } from "./mirror/chart-source.ts";
 
 /** Explains how to use the folder. */
 export function describeHelm(fleet: Fleet): string {

@@ -1,20 +1,15 @@
 import type { Fleet, SiteName } from "../../spec/index.ts";
-import { indexFleet, membersOf, siteContext } from "./context.ts";
+import { indexFleet, siteContext } from "./context.ts";
 import { stemOf } from "../../cluster-objects/index.ts";
 import type { Manifest } from "../../cluster-objects/index.ts";
 import { describeSecrets } from "./secrets-page.ts";
 import { controllersView } from "./controllers-view.ts";
-import { renderGroups } from "./site.ts";
+import { renderedSites, renderGroups } from "./site.ts";
 import type { RenderFamily, RenderedFile, RenderedGroup } from "../rendered-file.ts";
 import type { ManifestGroup } from "./site.ts";
 import { toYaml } from "../formats/index.ts";
 
 const HEADER = "# Rendered by holdfast. Don't edit this file: change the fleet file and render it again.\n";
-
-/** Folder names: the sites in the order of the file, then the witness. */
-export function renderedSites(fleet: Fleet): readonly SiteName[] {
-  return membersOf(fleet).map(({ name }) => name);
-}
 
 export const kubernetesFamily: RenderFamily = {
   id: "kubernetes",

@@ -12,7 +12,7 @@ import {
   VOTER_TOKEN,
 } from "../../cluster-objects/index.ts";
 import type { Manifest } from "../../cluster-objects/index.ts";
-import { indexFleet, siteContext } from "./context.ts";
+import { indexFleet, membersOf, siteContext } from "./context.ts";
 import type { SiteContext } from "./context.ts";
 import { renderController, renderControllerAccess } from "./controller.ts";
 import { renderCertificate, renderHosts } from "./ingress.ts";
@@ -127,4 +127,9 @@ function renderApplication(context: SiteContext): readonly ManifestGroup[] {
       })),
     ...(isSite ? [{ folder: `${namespace}/${CONTROLLER_NAME}`, manifests: renderControllerAccess(context) }] : []),
   ];
+}
+
+/** Folder names: the sites in the order of the file, then the witness. */
+export function renderedSites(fleet: Fleet): readonly SiteName[] {
+  return membersOf(fleet).map(({ name }) => name);
 }

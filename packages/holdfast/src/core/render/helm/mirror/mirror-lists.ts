@@ -10,6 +10,7 @@ import { databaseImages } from "./database-images.ts";
 import { mirroredImage, publishedName, reaches } from "./image-source.ts";
 import type { PublishedImage } from "./image-source.ts";
 import mirrorScript from "./mirror.sh" with { type: "text" };
+import { chartsAt, hostOf } from "./chart-source.ts";
 
 /** Images and charts to copy to the fleet's own registry, for sites that can't reach the publishers (R7, R60, R61, R138). */
 export function mirrorFiles(fleet: Fleet): readonly RenderedFile[] {
@@ -46,26 +47,11 @@ function pinsAt(fleet: Fleet, member: Member): readonly ChartPin[] {
   return platformCharts.flatMap(({ pinAt }) => pinAt(fleet, member) ?? []);
 }
 
-/** Location of charts in the fleet's own registry. */
-export function chartsAt({ registry }: Fleet): string {
-  return registry.charts ?? `oci://${registry.server}/charts`;
-}
-
-/** Uses the publisher's repository if the site can reach it, otherwise the fleet's registry. */
-export function chartReference(fleet: Fleet, member: Member, { repository, chart }: ChartPin): readonly string[] {
-  if (!reaches(member, "charts", hostOf(repository))) return [`${chartsAt(fleet)}/${chart}`];
-  return repository.startsWith("oci://") ? [`${repository}/${chart}`] : [chart, "--repo", repository];
-}
-
 function databaseImagesAt(fleet: Fleet, member: Member): readonly PublishedImage[] {
   const { postgresql, mongodb, mongodbBackup, kubectl } = databaseImages;
   return operatedStores(fleet, member).flatMap(({ engine }): readonly PublishedImage[] =>
     engine === "postgresql" ? [postgresql, kubectl] : [mongodb, mongodbBackup, kubectl],
   );
-}
-
-function hostOf(url: string): string {
-  return /^\w+:\/\/([^/:]+)/.exec(url)?.[1] ?? url;
 }
 
 /** Unpublished images of holdfast and of the application, which users build from source (`images/` of our repository). */
