@@ -13,7 +13,7 @@ const shellAsText = {
 const alias = { yaml: fileURLToPath(new URL("node_modules/yaml/browser/index.js", import.meta.url)) };
 
 /** Tests that run rendered scripts with bash and jq. */
-const scripts = "packages/holdfast/src/core/render/*/scripts/*.test.ts";
+const scripts = "packages/export/src/**/scripts/*.test.ts";
 
 const env = {
   // Tests run git in temporary folders. Without this, git would use a repository that contains them.
@@ -27,8 +27,8 @@ const env = {
 /** Searches through thousands of interleavings, faults or hostile inputs. */
 const searches = [
   "tests/simulation/failover/{fleets,mutants}.test.ts",
-  "tests/simulation/site-secrets/*.test.ts",
-  "packages/holdfast/src/**/{hostile-*,every-format,promises,quorum}.test.ts",
+  "tests/simulation/secrets/*.test.ts",
+  "packages/*/src/**/{hostile-*,every-format,promises,quorum}.test.ts",
 ];
 
 const inProcess = {
@@ -81,7 +81,7 @@ export default defineConfig({
         plugins: [shellAsText],
         test: {
           name: "unit",
-          include: ["{packages,apps,scripts}/**/*.test.ts", "tests/simulation/**/*.test.ts"],
+          include: ["{packages,rehearsal,examples,scripts}/**/*.test.ts", "tests/{simulation,harness}/**/*.test.ts"],
           exclude: ["**/node_modules/**", "**/dist/**", scripts, ...searches],
           ...inProcess,
         },

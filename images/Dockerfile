@@ -13,13 +13,22 @@ ARG npm_config_registry
 WORKDIR /src
 # Dependencies before sources: they stay in the cache until package-lock.json changes.
 COPY package.json package-lock.json ./
+COPY examples/ratings/api/package.json examples/ratings/api/
+COPY examples/ratings/web/package.json examples/ratings/web/
+COPY packages/check/package.json packages/check/
+COPY packages/controller/package.json packages/controller/
+COPY packages/deploy/package.json packages/deploy/
+COPY packages/export/package.json packages/export/
+COPY packages/failover/package.json packages/failover/
+COPY packages/fleet/package.json packages/fleet/
 COPY packages/holdfast/package.json packages/holdfast/
-COPY packages/pocket-cluster/package.json packages/pocket-cluster/
-COPY packages/postgres-agent/package.json packages/postgres-agent/
+COPY packages/kubernetes/package.json packages/kubernetes/
 COPY packages/mongodb-gateway/package.json packages/mongodb-gateway/
-COPY apps/ratings-api/package.json apps/ratings-api/
-COPY apps/ratings-web/package.json apps/ratings-web/
-COPY apps/stand-in/package.json apps/stand-in/
+COPY packages/postgres-agent/package.json packages/postgres-agent/
+COPY rehearsal/lab/package.json rehearsal/lab/
+COPY rehearsal/pocket-cluster/package.json rehearsal/pocket-cluster/
+COPY rehearsal/simulator/package.json rehearsal/simulator/
+COPY rehearsal/stand-in/package.json rehearsal/stand-in/
 # If a proxy signs with a CA of its own: --secret id=ca,src=/path/to/ca.crt
 # npm can exit with 0 although downloads failed, for example behind a proxy. So check that a platform-specific package was installed.
 RUN --mount=type=secret,id=ca if [ -s /run/secrets/ca ]; then export NODE_EXTRA_CA_CERTS=/run/secrets/ca; fi; \

@@ -2,13 +2,13 @@
 
 export {};
 const benchmarks: Readonly<Record<string, () => Promise<{ run(arguments_: readonly string[]): Promise<void> }>>> = {
-  backup: () => import("../packages/holdfast/benches/backup.ts"),
-  dns: () => import("../packages/holdfast/benches/dns.ts"),
-  "fault-analysis": () => import("../packages/holdfast/benches/fault-analysis.ts"),
-  failover: () => import("../packages/holdfast/benches/failover.ts"),
-  lab: () => import("../packages/holdfast/benches/lab.ts"),
-  scale: () => import("../packages/holdfast/benches/scale.ts"),
-  torture: () => import("../packages/holdfast/benches/torture.ts"),
+  backup: () => import("../tests/benches/backup.ts"),
+  dns: () => import("../tests/benches/dns.ts"),
+  "fault-analysis": () => import("../tests/benches/fault-analysis.ts"),
+  failover: () => import("../tests/benches/failover.ts"),
+  lab: () => import("../tests/benches/lab.ts"),
+  scale: () => import("../tests/benches/scale.ts"),
+  torture: () => import("../tests/benches/torture.ts"),
 };
 
 const [name, ...rest] = process.argv.slice(2);

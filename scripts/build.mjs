@@ -10,15 +10,15 @@ const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const out = join(root, "packages/holdfast/dist");
 
 const processes = {
-  holdfast: "packages/holdfast/src/cli/main.ts",
-  controller: "packages/holdfast/src/cli/controller-main.ts",
-  "pocket-cluster": "packages/pocket-cluster/src/main.ts",
-  "pocket-resolver": "packages/pocket-cluster/src/node/resolver-hook.ts",
+  holdfast: "packages/holdfast/src/main.ts",
+  controller: "packages/controller/src/main.ts",
+  "pocket-cluster": "rehearsal/pocket-cluster/src/main.ts",
+  "pocket-resolver": "rehearsal/pocket-cluster/src/node/resolver-hook.ts",
   "postgres-agent": "packages/postgres-agent/src/main.ts",
   "mongodb-gateway": "packages/mongodb-gateway/src/main.ts",
-  "ratings-api": "apps/ratings-api/src/main.ts",
-  "ratings-web": "apps/ratings-web/src/main.ts",
-  "stand-in": "apps/stand-in/src/main.ts",
+  "ratings-api": "examples/ratings/api/src/main.ts",
+  "ratings-web": "examples/ratings/web/src/main.ts",
+  "stand-in": "rehearsal/stand-in/src/main.ts",
 };
 /** Programs that are built together, so that both load the same copy of the databases' drivers. */
 const together = { "stand-in": "ratings-api" };
@@ -134,7 +134,7 @@ spawnSync(process.execPath, ["packages/holdfast/bin/holdfast.js", "check", "exam
 });
 
 // The sample application's page: TypeScript for the browser and static files.
-const page = join(root, "apps/ratings-web/src/browser");
+const page = join(root, "examples/ratings/web/src/browser");
 if (existsSync(join(page, "app.ts"))) {
   await bundle({
     minify: true,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { problemCodes } from "../packages/holdfast/src/base/index.ts";
-import { designRules } from "../packages/holdfast/src/core/design-rules/index.ts";
+import { designRules } from "@holdfast/check/design-rules";
+import { problemCodes } from "@holdfast/fleet/base";
 import { errorsPage } from "./docs/errors-page.ts";
 import { fleetFilePage } from "./docs/fleet-file-page.ts";
 import { rulesPage } from "./docs/rules-page.ts";

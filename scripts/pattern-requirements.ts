@@ -1,3 +1,3 @@
 /** The table is part of the product, because `holdfast explain` prints it. */
-export { requirements } from "../packages/holdfast/src/core/design-rules/index.ts";
-export type { Requirement } from "../packages/holdfast/src/core/design-rules/index.ts";
+export { requirements } from "@holdfast/check/design-rules";
+export type { Requirement } from "@holdfast/check/design-rules";

@@ -1,4 +1,4 @@
-import { clusterChecks } from "../../packages/holdfast/src/core/cluster-checks/index.ts";
+import { clusterChecks } from "@holdfast/check/cluster-checks";
 
 export function clusterChecksPage(): string {
   const sections = clusterChecks.map(

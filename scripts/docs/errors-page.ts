@@ -1,4 +1,4 @@
-import { problemCodes } from "../../packages/holdfast/src/base/index.ts";
+import { problemCodes } from "@holdfast/fleet/base";
 
 export function errorsPage(): string {
   const rows = Object.entries(problemCodes).map(

@@ -1,4 +1,4 @@
-import { fleetJsonSchema } from "../../packages/holdfast/src/core/spec/index.ts";
+import { fleetJsonSchema } from "@holdfast/fleet";
 
 interface Schema {
   readonly $ref?: string;

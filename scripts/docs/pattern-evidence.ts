@@ -10,8 +10,6 @@ interface Source {
   readonly title: string;
 }
 
-const render = "packages/holdfast/src/core/render";
-
 /** Tests and pages that serve as evidence. Rules of `holdfast check` need no entry: the table below refers to them by ID. */
 export const sources = {
   // The lab: real processes and databases.
@@ -67,106 +65,158 @@ export const sources = {
   // Rendered files.
   "render:engine": rendered(
     "AKS Engine's API model",
-    "aks-engine/render.test.ts",
+    "export/src/azure-stack-hub/aks-engine/render.test.ts",
     "gives models that AKS Engine takes",
   ),
   "render:engine-scripts": rendered(
     "scripts that scale and upgrade",
-    "aks-engine/scripts/operate.test.ts",
+    "export/src/azure-stack-hub/aks-engine/scripts/operate.test.ts",
     "upgrades to the fleet file's version, once",
   ),
   "render:engine-image": rendered(
     "upgrade-os-image.sh",
-    "aks-engine/scripts/operate.test.ts",
+    "export/src/azure-stack-hub/aks-engine/scripts/operate.test.ts",
     "renews the nodes from the base image with the same version by force",
   ),
   "render:engine-state": rendered(
     "encrypted output",
-    "aks-engine/scripts/deploy.test.ts",
+    "export/src/azure-stack-hub/aks-engine/scripts/deploy.test.ts",
     "stores its output encrypted",
   ),
-  "render:network": rendered("network templates", "arm/network.test.ts", "makes a network where there is none"),
+  "render:network": rendered(
+    "network templates",
+    "export/src/azure-stack-hub/arm/network.test.ts",
+    "makes a network where there is none",
+  ),
   "render:existing-network": rendered(
     "an existing network",
-    "arm/network.test.ts",
+    "export/src/azure-stack-hub/arm/network.test.ts",
     "adds subnets to an existing network one after the other,",
   ),
-  "render:tunnel": rendered("VPN gateways", "arm/network.test.ts", "has one key for both ends"),
-  "render:hub": rendered("templates of a Hub", "arm/templates.test.ts", "a Hub is asked only for what its profile has"),
-  "render:endpoints": rendered("no fixed endpoint", "arm/templates.test.ts", "has no endpoint written down"),
-  "render:azure-roles": rendered("roles on each Hub", "arm/site.test.ts", "are given to each Hub's own group"),
-  "render:agents": rendered("machines for agents", "arm/site.test.ts", "call out by HTTPS and to what the file lists"),
-  "render:helper": rendered("helper machine", "arm/site.test.ts", "take a key and no password"),
-  "render:proxy": rendered("proxy settings", "arm/site.test.ts", "are told of the proxy"),
+  "render:tunnel": rendered(
+    "VPN gateways",
+    "export/src/azure-stack-hub/arm/network.test.ts",
+    "has one key for both ends",
+  ),
+  "render:hub": rendered(
+    "templates of a Hub",
+    "export/src/azure-stack-hub/arm/templates.test.ts",
+    "a Hub is asked only for what its profile has",
+  ),
+  "render:endpoints": rendered(
+    "no fixed endpoint",
+    "export/src/azure-stack-hub/arm/templates.test.ts",
+    "has no endpoint written down",
+  ),
+  "render:azure-roles": rendered(
+    "roles on each Hub",
+    "export/src/azure-stack-hub/arm/site.test.ts",
+    "are given to each Hub's own group",
+  ),
+  "render:agents": rendered(
+    "machines for agents",
+    "export/src/azure-stack-hub/arm/site.test.ts",
+    "call out by HTTPS and to what the file lists",
+  ),
+  "render:helper": rendered(
+    "helper machine",
+    "export/src/azure-stack-hub/arm/site.test.ts",
+    "take a key and no password",
+  ),
+  "render:proxy": rendered("proxy settings", "export/src/azure-stack-hub/arm/site.test.ts", "are told of the proxy"),
   "render:registry": rendered(
     "registry",
-    "arm/public-azure.test.ts",
+    "export/src/azure-stack-hub/arm/public-azure.test.ts",
     "stores images and charts in a registry without passwords,",
   ),
   "render:workspace": rendered(
     "log workspace",
-    "arm/public-azure.test.ts",
+    "export/src/azure-stack-hub/arm/public-azure.test.ts",
     "keeps metrics and logs of clusters in a workspace",
   ),
   "render:traffic-manager": rendered(
     "Traffic Manager profile",
-    "arm/public-azure.test.ts",
+    "export/src/azure-stack-hub/arm/public-azure.test.ts",
     "leads users to the nearest Hub's ingress by one name",
   ),
   "render:alerts": rendered(
     "alerts and dashboard",
-    "helm/monitoring/monitoring.test.ts",
+    "export/src/helm/monitoring/monitoring.test.ts",
     "rest on metrics that programs give",
   ),
   "render:scrub": rendered(
     "telemetry without personal fields",
-    "helm/monitoring/monitoring.test.ts",
+    "export/src/helm/monitoring/monitoring.test.ts",
     "has no personal field",
   ),
-  "render:mirror": rendered("list of images to mirror", "helm/mirror/mirror.test.ts", "from its own registry alone"),
+  "render:mirror": rendered(
+    "list of images to mirror",
+    "export/src/helm/mirror/mirror.test.ts",
+    "from its own registry alone",
+  ),
   "render:ingress": rendered(
     "ingress controller",
-    "helm/platform/ingress.test.ts",
+    "export/src/helm/ingress.test.ts",
     "is the only controller of the fleet",
   ),
   "render:solver": rendered(
     "cert-manager's issuer",
-    "helm/platform/ingress.test.ts",
+    "export/src/helm/ingress.test.ts",
     "lets cert-manager answer the authority's question",
   ),
-  "render:kured": rendered("kured's settings", "helm/render.test.ts", "takes kured for the cluster's own Kubernetes"),
-  "render:chart": rendered("Helm chart", "helm/application/chart.test.ts", "the objects of kubernetes/"),
+  "render:kured": rendered(
+    "kured's settings",
+    "export/src/helm/render.test.ts",
+    "takes kured for the cluster's own Kubernetes",
+  ),
+  "render:chart": rendered("Helm chart", "export/src/helm/application/chart.test.ts", "the objects of kubernetes/"),
   "render:objects": rendered(
     "Kubernetes objects",
-    "kubernetes/api-schemas.test.ts",
+    "deploy/src/manifests/api-schemas.test.ts",
     "each object is valid, and has no field that the API does not kn",
   ),
   "render:mongodb": rendered(
     "MongoDB replica set",
-    "kubernetes/mongodb-members.test.ts",
+    "deploy/src/manifests/mongodb-members.test.ts",
     "with their votes and priorities",
   ),
   "render:access": rendered(
     "Kubernetes roles",
-    "access/render.test.ts",
+    "export/src/access/render.test.ts",
     "names every verb, resource and group of the API",
   ),
-  "render:groups": rendered("directory groups", "access/directory/directory.test.ts", "the directory's groups"),
+  "render:groups": rendered(
+    "directory groups",
+    "export/src/access/directory/directory.test.ts",
+    "the directory's groups",
+  ),
   "render:vault": rendered(
     "scripts that copy from a vault",
-    "access/secrets/secrets.test.ts",
+    "export/src/access/secrets/secrets.test.ts",
     "are made of what a vault has",
   ),
-  "render:no-secret": rendered("no secret in any file", "no-secret.test.ts", "holds no secret in plain text"),
-  "render:same": rendered("the same bytes each time", "deterministic.test.ts", "gives the same bytes again"),
-  "render:pipelines": rendered("pipelines", "pipelines/render.test.ts", "has exactly the stages of the plan"),
-  "render:agents-choice": rendered("agent of each stage", "pipelines/render.test.ts", "the pattern's two decisions"),
+  "render:no-secret": rendered(
+    "no secret in any file",
+    "export/src/no-secret.test.ts",
+    "holds no secret in plain text",
+  ),
+  "render:same": rendered("the same bytes each time", "export/src/deterministic.test.ts", "gives the same bytes again"),
+  "render:pipelines": rendered(
+    "pipelines",
+    "export/src/pipelines/render.test.ts",
+    "has exactly the stages of the plan",
+  ),
+  "render:agents-choice": rendered(
+    "agent of each stage",
+    "export/src/pipelines/render.test.ts",
+    "the pattern's two decisions",
+  ),
   "render:redeploy": rendered(
     "redeployment of a lost site",
-    "pipelines/render.test.ts",
+    "export/src/pipelines/render.test.ts",
     "redeploys a lost site with the same stages",
   ),
-  "render:runbook": rendered("runbook", "runbook/render.test.ts", "has each procedure once"),
+  "render:runbook": rendered("runbook", "export/src/runbook/render.test.ts", "has each procedure once"),
 
   // Pages.
   "page:hub": page("Azure Stack Hub", "docs/guide/azure-stack-hub.md", "# Azure Stack Hub"),
@@ -377,7 +427,7 @@ function lab(label: string, file: string, title: string): Source {
 }
 
 function rendered(label: string, file: string, title: string): Source {
-  return { way: "rendered", label, file: `${render}/${file}`, title };
+  return { way: "rendered", label, file: `packages/${file}`, title };
 }
 
 function page(label: string, file: string, title: string): Source {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { designRules } from "../../packages/holdfast/src/core/design-rules/index.ts";
+import { designRules } from "@holdfast/check/design-rules";
 import { requirements } from "../pattern-requirements.ts";
 import { chapters, evidence, sources } from "./pattern-evidence.ts";
 import type { Way } from "./pattern-evidence.ts";

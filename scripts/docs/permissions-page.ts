@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
-import type { Manifest } from "../../packages/holdfast/src/core/cluster-objects/index.ts";
-import { accessFamily } from "../../packages/holdfast/src/core/render/access/index.ts";
-import { renderSite } from "../../packages/holdfast/src/core/render/kubernetes/index.ts";
-import { parseFleet } from "../../packages/holdfast/src/core/spec/index.ts";
+import { renderSite } from "@holdfast/deploy/manifests";
+import { accessFamily } from "@holdfast/export/access";
+import { parseFleet } from "@holdfast/fleet";
+import type { Manifest } from "@holdfast/fleet/cluster-objects";
 
 /** Equivalent to `kubectl auth can-i VERB RESOURCE/NAME --namespace NAMESPACE`. */
 export interface Question {

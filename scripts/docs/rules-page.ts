@@ -1,5 +1,5 @@
-import type { RuleText } from "../../packages/holdfast/src/core/design-rules/index.ts";
-import { designRules, suppressionRules } from "../../packages/holdfast/src/core/design-rules/index.ts";
+import { designRules, suppressionRules } from "@holdfast/check/design-rules";
+import type { RuleText } from "@holdfast/check/design-rules";
 
 export function rulesPage(): string {
   return `# Design rules

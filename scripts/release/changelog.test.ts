@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import type * as Parser from "@actions/workflow-parser";
 import { expect, it } from "vitest";
-import { recipes } from "../../packages/holdfast/src/container-images/recipes.ts";
-import { bundledPackage } from "../../packages/holdfast/src/core/render/testing/bundled-package.ts";
+import { recipes } from "@holdfast/deploy/images";
+import { bundledPackage } from "@holdfast/export/testing/bundled-package";
 import { notesOf, releaseChangelog } from "./changelog.ts";
 
 const text = "# Changelog\n\n## Unreleased\n\n- New.\n\n## 0.1.0 - 2026-12-18\n\n- First.\n";

@@ -4,7 +4,7 @@
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
-import { version as old } from "../../packages/holdfast/src/base/index.ts";
+import { version as old } from "@holdfast/fleet/base";
 import { releaseChangelog } from "./changelog.ts";
 
 const [version = ""] = process.argv.slice(2);
@@ -14,7 +14,7 @@ if (git("status", "--porcelain") !== "") stop("commit your changes first");
 const changelog = readFileSync("CHANGELOG.md", "utf8");
 writeFileSync("CHANGELOG.md", releaseChangelog(changelog, version, new Date().toISOString().slice(0, 10)));
 if (version !== old) {
-  run("npm", "version", version, "--workspace", "holdfast", "--no-git-tag-version");
+  run("npm", "version", version, "--workspace", "holdfast", "--workspace", "@holdfast/fleet", "--no-git-tag-version");
   // Snapshots contain the version in image tags.
   run("npx", "vitest", "run", "--project", "unit", "--update");
   refuseOtherChanges();

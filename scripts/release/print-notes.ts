@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { version } from "../../packages/holdfast/src/base/index.ts";
+import { version } from "@holdfast/fleet/base";
 import { notesOf } from "./changelog.ts";
 
 process.stdout.write(`${notesOf(readFileSync("CHANGELOG.md", "utf8"), version)}\n`);

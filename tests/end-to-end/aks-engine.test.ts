@@ -2,14 +2,14 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isHubSite } from "../../packages/holdfast/src/core/azure-stack-hub/index.ts";
-import { buildApiModel } from "../../packages/holdfast/src/core/render/aks-engine/api-model/build-api-model.ts";
-import { addonManifests, generate } from "../../packages/holdfast/src/core/render/aks-engine/testing/real-engine.ts";
-import { Sandbox } from "../../packages/holdfast/src/core/render/aks-engine/testing/sandbox.ts";
-import { fleetText } from "../../packages/holdfast/src/core/render/aks-engine/testing/seattle.ts";
-import { examples } from "../../packages/holdfast/src/core/render/testing/example-fleets.ts";
-import { AzureStackHub } from "../hub/azure-stack-hub.ts";
-import { KubernetesApiServer, skipWithoutKubernetes } from "./kubernetes-api-server.ts";
+import { buildApiModel } from "@holdfast/export/azure-stack-hub/aks-engine";
+import { examples } from "@holdfast/export/testing/example-fleets";
+import { addonManifests, generate } from "@holdfast/export/testing/real-engine";
+import { Sandbox } from "@holdfast/export/testing/sandbox";
+import { fleetText } from "@holdfast/export/testing/seattle";
+import { isHubSite } from "@holdfast/fleet/azure-stack-hub";
+import { AzureStackHub } from "../harness/azure-stack-hub.ts";
+import { KubernetesApiServer, skipWithoutKubernetes } from "../harness/kubernetes-api-server.ts";
 
 const program = process.env["AKS_ENGINE"];
 if (program === undefined)

@@ -5,10 +5,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import type { CommandOutcome } from "../../packages/holdfast/benches/lab-session.ts";
-import { LoadClient } from "../../packages/holdfast/benches/load-client.ts";
-import { withLongTimeouts } from "./tolerant-lab.ts";
+import { LabSession } from "../harness/lab-session.ts";
+import type { CommandOutcome } from "../harness/lab-session.ts";
+import { LoadClient } from "../harness/load-client.ts";
+import { withLongTimeouts } from "../harness/tolerant-lab.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const COMMAND = join(ROOT, "packages/holdfast/bin/holdfast.js");

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { CreateBucketCommand, DeleteObjectCommand, ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { makeTlsFiles } from "@holdfast/postgres-agent/testing/tls-files";
 import { connectToContainer } from "../../packages/postgres-agent/src/backup/targets/azure-blob-target.ts";
 import { openTarget } from "../../packages/postgres-agent/src/backup/targets/open-target.ts";
 import { connectToS3 } from "../../packages/postgres-agent/src/backup/targets/s3-target.ts";
@@ -14,10 +15,9 @@ import {
   describeTarget,
   type TargetUnderTest,
 } from "../../packages/postgres-agent/src/backup/targets/target.conformance.ts";
-import { makeTlsFiles } from "../../packages/postgres-agent/src/testing/tls-files.ts";
-import { startBackups, type BackupSite } from "./backup-site.ts";
+import { startBackups, type BackupSite } from "../harness/backup-site.ts";
 import { describeTool } from "./backup-tool.conformance.ts";
-import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
+import { AgentFleet, type AgentProcess } from "../harness/postgres-agents.ts";
 
 /** These tests use MinIO for S3, and Microsoft's emulator from npm for Azure Blob Storage. */
 const hasProgram = (name: string): boolean => spawnSync("sh", ["-c", `command -v ${name}`]).status === 0;

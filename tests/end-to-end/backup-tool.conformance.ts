@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NothingToRestore } from "../../packages/postgres-agent/src/backup/tool.ts";
-import { now, type BackupSite } from "./backup-site.ts";
-import type { AgentProcess } from "./postgres-agents.ts";
+import { now, type BackupSite } from "../harness/backup-site.ts";
+import type { AgentProcess } from "../harness/postgres-agents.ts";
 
 interface ToolUnderTest {
   /** A running tool that has taken its first backup of the standby. */

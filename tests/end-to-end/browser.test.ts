@@ -2,8 +2,8 @@ import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { chromium } from "playwright-core";
 import type { Browser, Locator, Page } from "playwright-core";
-import type { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import { createTolerantLab } from "./tolerant-lab.ts";
+import type { LabSession } from "../harness/lab-session.ts";
+import { createTolerantLab } from "../harness/tolerant-lab.ts";
 
 /** Finds Debian's Chromium. Without it the test is skipped, except in CI. */
 function findChromium(): string | undefined {

@@ -2,17 +2,17 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { connectKubeconfig } from "../../packages/holdfast/src/adapters/kubernetes/index.ts";
-import { realClock } from "../../packages/holdfast/src/adapters/system/index.ts";
-import { renderSite } from "../../packages/holdfast/src/core/render/kubernetes/index.ts";
-import { parseFleet } from "../../packages/holdfast/src/core/spec/index.ts";
-import { describeCluster } from "../../packages/holdfast/src/ports/cluster.conformance.ts";
-import type { ClusterUnderTest } from "../../packages/holdfast/src/ports/cluster.conformance.ts";
-import { applyManifests } from "../../packages/holdfast/src/rollout/index.ts";
-import { openPki, renderKubeconfig, startApiServer } from "../../packages/pocket-cluster/src/api/index.ts";
-import type { ApiServer } from "../../packages/pocket-cluster/src/api/index.ts";
-import { createStore } from "../../packages/pocket-cluster/src/store/index.ts";
-import { KubernetesApiServer, skipWithoutKubernetes } from "./kubernetes-api-server.ts";
+import { renderSite } from "@holdfast/deploy/manifests";
+import { applyManifests } from "@holdfast/deploy/rollout";
+import { parseFleet } from "@holdfast/fleet";
+import { realClock } from "@holdfast/fleet/system";
+import { connectKubeconfig } from "@holdfast/kubernetes/client";
+import { describeCluster } from "@holdfast/kubernetes/conformance";
+import type { ClusterUnderTest } from "@holdfast/kubernetes/conformance";
+import { openPki, renderKubeconfig, startApiServer } from "@holdfast/pocket-cluster/api";
+import type { ApiServer } from "@holdfast/pocket-cluster/api";
+import { createStore } from "@holdfast/pocket-cluster/store";
+import { KubernetesApiServer, skipWithoutKubernetes } from "../harness/kubernetes-api-server.ts";
 
 /** A pocket cluster's API server in this process, over TLS with a client certificate; without controllers or a node. */
 class ApiUnderTest implements ClusterUnderTest {

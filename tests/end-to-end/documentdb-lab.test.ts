@@ -1,10 +1,10 @@
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { tryFaultWithDrivers } from "../../packages/holdfast/benches/fault-trial.ts";
-import { faultNamed } from "../../packages/holdfast/benches/faults.ts";
-import type { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import { skipWithoutDocumentdb } from "./documentdb-servers.ts";
-import { createTolerantLab, expectNothingLost } from "./tolerant-lab.ts";
+import { tryFaultWithDrivers } from "../harness/fault-trial.ts";
+import { faultNamed } from "../harness/faults.ts";
+import type { LabSession } from "../harness/lab-session.ts";
+import { skipWithoutDocumentdb } from "../harness/documentdb-servers.ts";
+import { createTolerantLab, expectNothingLost } from "../harness/tolerant-lab.ts";
 
 const file = join(import.meta.dirname, "../../examples/ratings-mongodb/holdfast.yaml");
 

@@ -1,13 +1,13 @@
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { storedRatings } from "../../packages/holdfast/benches/fault-trial.ts";
-import type { LabStatus } from "../../packages/holdfast/src/lab/index.ts";
-import { scaleControllers } from "../../packages/holdfast/benches/faults.ts";
-import type { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import { connectKubeconfig } from "../../packages/holdfast/src/adapters/kubernetes/index.ts";
-import { registerName, REGISTER_NAMESPACE } from "../../packages/holdfast/src/core/cluster-objects/index.ts";
-import { UniqueRatings } from "../../packages/holdfast/benches/unique-ratings.ts";
-import { createTolerantLab, expectNothingLost, RATINGS_PER_SECOND } from "./tolerant-lab.ts";
+import { registerName, REGISTER_NAMESPACE } from "@holdfast/fleet/cluster-objects";
+import { connectKubeconfig } from "@holdfast/kubernetes/client";
+import type { LabStatus } from "@holdfast/lab";
+import { storedRatings } from "../harness/fault-trial.ts";
+import { scaleControllers } from "../harness/faults.ts";
+import type { LabSession } from "../harness/lab-session.ts";
+import { UniqueRatings } from "../harness/unique-ratings.ts";
+import { createTolerantLab, expectNothingLost, RATINGS_PER_SECOND } from "../harness/tolerant-lab.ts";
 
 /** Simulates that both clusters were rebuilt at the same time. */
 async function loseRegister(lab: LabSession, sites: readonly string[]): Promise<void> {

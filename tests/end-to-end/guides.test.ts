@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import { fromGuide } from "./guide-code.ts";
-import { withLongTimeouts } from "./tolerant-lab.ts";
+import { LabSession } from "../harness/lab-session.ts";
+import { fromGuide } from "../harness/guide-code.ts";
+import { withLongTimeouts } from "../harness/tolerant-lab.ts";
 
 const PROGRAM = join(import.meta.dirname, "../../packages/holdfast/bin/holdfast.js");
 const STATUS = "holdfast status";

@@ -5,13 +5,13 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { skipWithoutDocumentdb } from "./documentdb-servers.ts";
+import { makeTlsFiles, tlsEnvironment } from "@holdfast/postgres-agent/testing/tls-files";
+import { skipWithoutDocumentdb } from "../harness/documentdb-servers.ts";
 import { Container } from "./images/container.ts";
 import { makeBases } from "./images/make-bases.ts";
 import { startRegistry } from "./images/registry.ts";
 import type { TestRegistry } from "./images/registry.ts";
-import { makeTlsFiles, tlsEnvironment } from "../../packages/postgres-agent/src/testing/tls-files.ts";
-import { callAgent, SECRETS } from "./postgres-agents.ts";
+import { callAgent, SECRETS } from "../harness/postgres-agents.ts";
 
 /** Pushes images with `holdfast images push` to a real registry, pulls them with another client, and runs them. Requires root. */
 

@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { connectKubeconfig } from "../../packages/holdfast/src/adapters/kubernetes/index.ts";
-import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import { withLongTimeouts } from "./tolerant-lab.ts";
+import { connectKubeconfig } from "@holdfast/kubernetes/client";
+import { LabSession } from "../harness/lab-session.ts";
+import { withLongTimeouts } from "../harness/tolerant-lab.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 

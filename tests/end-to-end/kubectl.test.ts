@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { startPocketCluster } from "../../packages/pocket-cluster/src/pocket-cluster.ts";
-import type { PocketCluster } from "../../packages/pocket-cluster/src/pocket-cluster.ts";
+import { startPocketCluster } from "../../rehearsal/pocket-cluster/src/pocket-cluster.ts";
+import type { PocketCluster } from "../../rehearsal/pocket-cluster/src/pocket-cluster.ts";
 
 /** Tests a full pocket cluster with an unmodified kubectl. */
 

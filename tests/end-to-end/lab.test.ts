@@ -4,12 +4,12 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { countVotes, LoadClient } from "../../packages/holdfast/benches/load-client.ts";
-import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import { connectKubeconfig, peerClusters } from "../../packages/holdfast/src/adapters/kubernetes/index.ts";
-import type { SiteName } from "../../packages/holdfast/src/core/spec/index.ts";
-import { processesBelow } from "../../packages/pocket-cluster/src/index.ts";
-import { createTolerantLab } from "./tolerant-lab.ts";
+import type { SiteName } from "@holdfast/fleet";
+import { connectKubeconfig, peerClusters } from "@holdfast/kubernetes/client";
+import { processesBelow } from "@holdfast/pocket-cluster";
+import { countVotes, LoadClient } from "../harness/load-client.ts";
+import { LabSession } from "../harness/lab-session.ts";
+import { createTolerantLab } from "../harness/tolerant-lab.ts";
 
 describe("the ratings application on two sites and a witness", () => {
   let lab: LabSession;

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { DocumentdbServers, skipWithoutDocumentdb } from "./documentdb-servers.ts";
+import { DocumentdbServers, skipWithoutDocumentdb } from "../harness/documentdb-servers.ts";
 
 describe.skipIf(skipWithoutDocumentdb)("cursor files on a volume of 400 MB", () => {
   const servers = new DocumentdbServers();

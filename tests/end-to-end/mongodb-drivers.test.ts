@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { DocumentdbServers, freePort, skipWithoutDocumentdb } from "./documentdb-servers.ts";
+import { DocumentdbServers, freePort, skipWithoutDocumentdb } from "../harness/documentdb-servers.ts";
 
 const folder = join(import.meta.dirname, "mongodb-drivers");
 /** Folder with the JAR files of org.mongodb:mongodb-driver-sync and its dependencies. */

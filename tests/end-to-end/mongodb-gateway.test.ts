@@ -3,10 +3,10 @@ import tls from "node:tls";
 import { BSONRegExp, Long, MongoClient, type ClientSession, type Document } from "mongodb";
 import { pino } from "pino";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { randomId } from "../../apps/ratings-api/src/ids.ts";
-import { ratingsRepositoryConformance } from "../../apps/ratings-api/src/repository/conformance.ts";
-import { openMongodbRepository } from "../../apps/ratings-api/src/repository/mongodb/repository.ts";
-import { DocumentdbServers, skipWithoutDocumentdb } from "./documentdb-servers.ts";
+import { randomId } from "../../examples/ratings/api/src/ids.ts";
+import { ratingsRepositoryConformance } from "../../examples/ratings/api/src/repository/conformance.ts";
+import { openMongodbRepository } from "../../examples/ratings/api/src/repository/mongodb/repository.ts";
+import { DocumentdbServers, skipWithoutDocumentdb } from "../harness/documentdb-servers.ts";
 
 describe.skipIf(skipWithoutDocumentdb)("MongoDB's API (install it with: holdfast lab install documentdb)", () => {
   const servers = new DocumentdbServers();

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import type { FleetSummary } from "../../packages/holdfast/src/cli/status/summary.ts";
+import { LabSession } from "../harness/lab-session.ts";
+import type { FleetSummary } from "../../packages/holdfast/src/commands/status/summary.ts";
 
 const file = join(import.meta.dirname, "../../examples/ratings-azure-stack-hub/holdfast.yaml");
 const hasMongod = spawnSync("mongod", ["--version"]).status === 0;

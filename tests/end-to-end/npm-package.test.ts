@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import { withLongTimeouts } from "./tolerant-lab.ts";
+import { LabSession } from "../harness/lab-session.ts";
+import { withLongTimeouts } from "../harness/tolerant-lab.ts";
 
 /** A folder outside the checkout, so that only the package and its dependencies can be resolved. */
 let folder = "";

@@ -2,9 +2,9 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { installedAt } from "../../packages/holdfast/src/core/render/helm/platform/addons.ts";
-import { fleetNamed, fleets } from "../../packages/holdfast/src/core/render/testing/examples.ts";
-import { KubernetesApiServer, skipWithoutKubernetes } from "./kubernetes-api-server.ts";
+import { installedAt } from "@holdfast/deploy/add-ons";
+import { fleetNamed, fleets } from "@holdfast/export/testing/examples";
+import { KubernetesApiServer, skipWithoutKubernetes } from "../harness/kubernetes-api-server.ts";
 
 /** Folder with CHART-VERSION.tgz for each pinned chart, as `helm pull` writes it. CI can't reach the charts' repositories. */
 const archives = process.env["HOLDFAST_CHARTS"];

@@ -42,8 +42,8 @@ beforeAll(async () => {
   };
   await build({
     entryPoints: {
-      "pocket-cluster": join(ROOT, "packages/pocket-cluster/src/main.ts"),
-      "pocket-resolver": join(ROOT, "packages/pocket-cluster/src/node/resolver-hook.ts"),
+      "pocket-cluster": join(ROOT, "rehearsal/pocket-cluster/src/main.ts"),
+      "pocket-resolver": join(ROOT, "rehearsal/pocket-cluster/src/node/resolver-hook.ts"),
     },
     ...{
       outdir: folder,

@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from "vitest";
-import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
+import { AgentFleet, type AgentProcess } from "../harness/postgres-agents.ts";
 
 const fleet = new AgentFleet();
 let seattle: AgentProcess;

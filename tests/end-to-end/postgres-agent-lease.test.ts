@@ -4,8 +4,8 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { DatabaseState, WritableUntil } from "../../packages/postgres-agent/src/contract.ts";
-import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
+import type { DatabaseState, WritableUntil } from "@holdfast/postgres-agent/contract";
+import { AgentFleet, type AgentProcess } from "../harness/postgres-agents.ts";
 
 /**
  * Tests the expiry of a primary's lease on real servers, without a controller. The test cases depend on the previous ones;

@@ -2,7 +2,7 @@ import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import pg from "pg";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
+import { AgentFleet, type AgentProcess } from "../harness/postgres-agents.ts";
 
 /** Two agents whose passwords come from mounted Secrets, as in a pod. The steps are those of `holdfast rotate`. */
 let fleet: AgentFleet;

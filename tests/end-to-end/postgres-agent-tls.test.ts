@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import pg from "pg";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { makeTlsFiles } from "../../packages/postgres-agent/src/testing/tls-files.ts";
-import { AgentFleet, SECRETS, type AgentProcess } from "./postgres-agents.ts";
+import { makeTlsFiles } from "@holdfast/postgres-agent/testing/tls-files";
+import { AgentFleet, SECRETS, type AgentProcess } from "../harness/postgres-agents.ts";
 
 /** Tests an attacker who connects to a server's port or impersonates the server. */
 let fleet: AgentFleet;

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
+import { AgentFleet, type AgentProcess } from "../harness/postgres-agents.ts";
 
 /** Full disks and large copies, on real volumes of a few hundred megabytes (CASES.md, A1 to A3). */
 let fleet: AgentFleet;

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
+import { AgentFleet, type AgentProcess } from "../harness/postgres-agents.ts";
 
 const samples = new Map<string, number[]>();
 

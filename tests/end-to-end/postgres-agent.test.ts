@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { AgentFleet, SECRETS, type AgentProcess } from "./postgres-agents.ts";
+import { AgentFleet, SECRETS, type AgentProcess } from "../harness/postgres-agents.ts";
 
 /**
  * Two PostgreSQL servers with their agents. The tests act as the controller. The test cases depend on the previous ones;

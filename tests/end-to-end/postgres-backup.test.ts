@@ -6,12 +6,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { isArchivedByPrimary } from "../../packages/postgres-agent/src/backup/source-server.ts";
-import { chownTree } from "../../packages/postgres-agent/src/files.ts";
-import { resolveUpstream, withUpstream } from "../../packages/postgres-agent/src/upstream.ts";
-import { now, startBackups, type BackupSite } from "./backup-site.ts";
+import { chownTree } from "../../packages/postgres-agent/src/storage/files.ts";
+import { resolveUpstream, withUpstream } from "../../packages/postgres-agent/src/replication/upstream.ts";
+import { now, startBackups, type BackupSite } from "../harness/backup-site.ts";
 import { describeTool } from "./backup-tool.conformance.ts";
-import { documentdbPrograms, skipWithoutDocumentdb } from "./documentdb-servers.ts";
-import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
+import { documentdbPrograms, skipWithoutDocumentdb } from "../harness/documentdb-servers.ts";
+import { AgentFleet, type AgentProcess } from "../harness/postgres-agents.ts";
 
 /** Archives, restores and test restores of real servers, with faults. The tests build on each other. */
 let fleet: AgentFleet;

@@ -6,8 +6,8 @@ import { pipeline } from "node:stream";
 import { promisify } from "node:util";
 import pg from "pg";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { fromGuide } from "./guide-code.ts";
-import { AgentFleet, SECRETS, type AgentProcess } from "./postgres-agents.ts";
+import { fromGuide } from "../harness/guide-code.ts";
+import { AgentFleet, SECRETS, type AgentProcess } from "../harness/postgres-agents.ts";
 
 /** Tests clients across a change of primary. */
 let fleet: AgentFleet;

@@ -1,8 +1,8 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
-import { fromGuide } from "./guide-code.ts";
-import { AgentFleet, SECRETS, type AgentProcess } from "./postgres-agents.ts";
+import { fromGuide } from "../harness/guide-code.ts";
+import { AgentFleet, SECRETS, type AgentProcess } from "../harness/postgres-agents.ts";
 
 const { POSTGRES_17_BIN_DIR: older = "", POSTGRES_18_BIN_DIR: newer = "", HOLDFAST_CI } = process.env;
 

@@ -1,8 +1,8 @@
 import { cpSync, renameSync, rmSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { documentdbPrograms, skipWithoutDocumentdb } from "./documentdb-servers.ts";
-import { AgentFleet, type AgentProcess } from "./postgres-agents.ts";
+import { documentdbPrograms, skipWithoutDocumentdb } from "../harness/documentdb-servers.ts";
+import { AgentFleet, type AgentProcess } from "../harness/postgres-agents.ts";
 
 /** Debian's PostgreSQL, which has `pg_rewind`. The one from npm lacks it. */
 const binaries = documentdbPrograms ?? "";

@@ -1,9 +1,9 @@
 import { pino } from "pino";
 import { afterAll, beforeAll, describe } from "vitest";
-import { randomId } from "../../apps/ratings-api/src/ids.ts";
-import { ratingsRepositoryConformance } from "../../apps/ratings-api/src/repository/conformance.ts";
-import { openMongodbRepository } from "../../apps/ratings-api/src/repository/mongodb/repository.ts";
-import { hasMongod, startMongod, type Mongod } from "../../apps/ratings-api/src/testing/mongod.ts";
+import { randomId } from "../../examples/ratings/api/src/ids.ts";
+import { ratingsRepositoryConformance } from "../../examples/ratings/api/src/repository/conformance.ts";
+import { openMongodbRepository } from "../../examples/ratings/api/src/repository/mongodb/repository.ts";
+import { hasMongod, startMongod, type Mongod } from "../../examples/ratings/api/src/testing/mongod.ts";
 
 /** The conformance suite doesn't test deadlines, and a busy machine would miss the default ones. */
 const SETTINGS = { engine: "mongodb", writeDeadlineMs: 60_000, readDeadlineMs: 60_000, poolSize: 5 } as const;

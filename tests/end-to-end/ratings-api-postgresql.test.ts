@@ -1,13 +1,16 @@
 import pg from "pg";
 import { pino } from "pino";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import type { DatabaseConfiguration } from "../../apps/ratings-api/src/configuration.ts";
-import { firstContent } from "../../apps/ratings-api/src/first-content.ts";
-import { randomId } from "../../apps/ratings-api/src/ids.ts";
-import { startPostgresqlServer, type PostgresqlServer } from "../../apps/ratings-api/src/testing/postgresql-server.ts";
-import { ratingsRepositoryConformance } from "../../apps/ratings-api/src/repository/conformance.ts";
-import type { RatingsRepository } from "../../apps/ratings-api/src/repository/contract.ts";
-import { openPostgresqlRepository } from "../../apps/ratings-api/src/repository/postgresql/repository.ts";
+import type { DatabaseConfiguration } from "../../examples/ratings/api/src/configuration.ts";
+import { firstContent } from "../../examples/ratings/api/src/first-content.ts";
+import { randomId } from "../../examples/ratings/api/src/ids.ts";
+import {
+  startPostgresqlServer,
+  type PostgresqlServer,
+} from "../../examples/ratings/api/src/testing/postgresql-server.ts";
+import { ratingsRepositoryConformance } from "../../examples/ratings/api/src/repository/conformance.ts";
+import type { RatingsRepository } from "../../examples/ratings/api/src/repository/contract.ts";
+import { openPostgresqlRepository } from "../../examples/ratings/api/src/repository/postgresql/repository.ts";
 
 /** Longer than a test may take, so a test fails if a call waits for this deadline. */
 const NEVER_MS = 3_600_000;

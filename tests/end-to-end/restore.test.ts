@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { BackupLab } from "../../packages/holdfast/benches/backup-lab.ts";
-import type { LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import { now } from "./backup-site.ts";
-import { createTolerantLab } from "./tolerant-lab.ts";
+import { BackupLab } from "../harness/backup-lab.ts";
+import type { LabSession } from "../harness/lab-session.ts";
+import { now } from "../harness/backup-site.ts";
+import { createTolerantLab } from "../harness/tolerant-lab.ts";
 
 /** Two sites restart and copy their data, which can take minutes on a busy machine. */
 const TIMEOUT_MS = 400_000;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { accessFamily } from "../../packages/holdfast/src/core/render/access/index.ts";
-import { filesOf, fleetOf, textOf } from "../../packages/holdfast/src/core/render/aks-engine/testing/fleets.ts";
-import { pipelinesFamily } from "../../packages/holdfast/src/core/render/pipelines/index.ts";
-import { deliveredFleets } from "../../packages/holdfast/src/core/render/testing/delivered-fleets.ts";
-import { examples } from "../../packages/holdfast/src/core/render/testing/example-fleets.ts";
-import { allFiles } from "../../packages/holdfast/src/core/render/testing/examples.ts";
-import { hasShellcheck, shellcheck } from "../../packages/holdfast/src/core/render/testing/shell-scripts.ts";
+import { accessFamily } from "@holdfast/export/access";
+import { pipelinesFamily } from "@holdfast/export/pipelines";
+import { deliveredFleets } from "@holdfast/export/testing/delivered-fleets";
+import { examples } from "@holdfast/export/testing/example-fleets";
+import { allFiles } from "@holdfast/export/testing/examples";
+import { filesOf, fleetOf, textOf } from "@holdfast/export/testing/fleets";
+import { hasShellcheck, shellcheck } from "@holdfast/export/testing/shell-scripts";
 
 describe.skipIf(!hasShellcheck && process.env["HOLDFAST_CI"] === undefined)(
   "shellcheck (skipped where it isn't installed)",

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { listCommands } from "../../packages/holdfast/src/cli/testing/list-commands.ts";
-import { runCaptured } from "../../packages/holdfast/src/cli/testing/run-captured.ts";
-import type { Captured } from "../../packages/holdfast/src/cli/testing/run-captured.ts";
+import { listCommands } from "../../packages/holdfast/src/testing/list-commands.ts";
+import { runCaptured } from "../../packages/holdfast/src/testing/run-captured.ts";
+import type { Captured } from "../../packages/holdfast/src/testing/run-captured.ts";
 
 const program = fileURLToPath(new URL("../../packages/holdfast/bin/holdfast.js", import.meta.url));
 const example = fileURLToPath(new URL("../../examples/ratings/holdfast.yaml", import.meta.url));

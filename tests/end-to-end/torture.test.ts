@@ -1,10 +1,10 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { faultNamed } from "../../packages/holdfast/benches/faults.ts";
-import { exampleWith, LabSession } from "../../packages/holdfast/benches/lab-session.ts";
-import { torture } from "../../packages/holdfast/benches/torture/torture.ts";
-import type { ApplicationReport } from "../../packages/holdfast/benches/torture/application.ts";
-import { describeRound, type Round } from "../../packages/holdfast/benches/torture/summary.ts";
-import { skipWithoutDocumentdb } from "./documentdb-servers.ts";
+import { faultNamed } from "../harness/faults.ts";
+import { exampleWith, LabSession } from "../harness/lab-session.ts";
+import { torture } from "../harness/torture/torture.ts";
+import type { ApplicationReport } from "../harness/torture/application.ts";
+import { describeRound, type Round } from "../harness/torture/summary.ts";
+import { skipWithoutDocumentdb } from "../harness/documentdb-servers.ts";
 
 const LASTS_MS = 45_000;
 const NOTHING_WRONG = { lost: 0, doubled: 0, staleReads: 0 };

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { counterLimit } from "../../packages/holdfast/src/core/quorum/index.ts";
-import type { SiteName } from "../../packages/holdfast/src/core/spec/index.ts";
-import type { Cluster, KubernetesObject } from "../../packages/holdfast/src/ports/index.ts";
+import { counterLimit } from "@holdfast/failover/quorum";
+import type { SiteName } from "@holdfast/fleet";
+import type { Cluster, KubernetesObject } from "@holdfast/kubernetes";
 import { SmallFleet } from "./small-fleet.ts";
 
 /** An attacker who owns portland has its logins to the voters of the other sites, and may change the registers there (docs/trust-model.md). */

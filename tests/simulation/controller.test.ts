@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Fleet } from "../../packages/holdfast/src/core/spec/index.ts";
-import { SimulatedDatabase } from "../../packages/holdfast/src/simulator/index.ts";
+import type { Fleet } from "@holdfast/fleet";
+import { SimulatedDatabase } from "@holdfast/simulator";
 import { fleet, fleetWith, placeAt, portland, seattle, store } from "./small-fleet.ts";
 import type { SmallFleet } from "./small-fleet.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { Notifier } from "../../packages/holdfast/src/controller/notifier.ts";
-import { repeat } from "../../packages/holdfast/src/controller/repeat.ts";
-import { VirtualClock } from "../../packages/holdfast/src/simulator/index.ts";
+import { VirtualClock } from "@holdfast/simulator";
+import { Notifier } from "../../packages/controller/src/loops/notifier.ts";
+import { repeat } from "../../packages/controller/src/loops/repeat.ts";
 
 describe("a notifier", () => {
   it("ends a wait early, even one that starts after the notification", async () => {

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { parseStoreRequest, REQUEST_LABEL, requestConfigMap } from "../../packages/holdfast/src/api-contract/index.ts";
-import type { StoreAnswer, StoreRequest } from "../../packages/holdfast/src/api-contract/index.ts";
-import { applyTransition, failoverSettings } from "../../packages/holdfast/src/core/failover/index.ts";
-import type { Lease, RequestContext, Transition } from "../../packages/holdfast/src/core/failover/index.ts";
-import { portland, seattle, serving } from "../../packages/holdfast/src/core/failover/testing/samples.ts";
-import type { PostgresqlStore } from "../../packages/holdfast/src/core/spec/index.ts";
-import { SimulatedCluster, VirtualClock } from "../../packages/holdfast/src/simulator/index.ts";
-import { ErrorLog } from "../../packages/holdfast/src/controller/error-log.ts";
-import { RequestReconciler } from "../../packages/holdfast/src/controller/store/request-reconciler.ts";
+import { applyTransition, failoverSettings } from "@holdfast/failover/lease";
+import type { Lease, RequestContext, Transition } from "@holdfast/failover/lease";
+import { portland, seattle, serving } from "@holdfast/failover/testing/samples";
+import type { PostgresqlStore } from "@holdfast/fleet";
+import { parseStoreRequest, REQUEST_LABEL, requestConfigMap } from "@holdfast/fleet/stored-formats";
+import type { StoreAnswer, StoreRequest } from "@holdfast/fleet/stored-formats";
+import { SimulatedCluster, VirtualClock } from "@holdfast/simulator";
+import { ErrorLog } from "../../packages/controller/src/loops/error-log.ts";
+import { RequestReconciler } from "../../packages/controller/src/loops/store/request-reconciler.ts";
 
 const store = {
   name: "ratings-db",

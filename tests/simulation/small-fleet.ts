@@ -1,14 +1,15 @@
 import { setMaxListeners } from "node:events";
 import { readFileSync } from "node:fs";
 import { onTestFinished } from "vitest";
-import type { KeptStatus, SiteStatus } from "../../packages/holdfast/src/api-contract/index.ts";
-import { unwrap } from "../../packages/holdfast/src/base/index.ts";
-import type { Random } from "../../packages/holdfast/src/base/index.ts";
-import { Controller, StoreReconciler } from "../../packages/holdfast/src/controller/index.ts";
-import { parseFleet } from "../../packages/holdfast/src/core/spec/index.ts";
-import type { Fleet, PostgresqlStore, SiteName } from "../../packages/holdfast/src/core/spec/index.ts";
-import { ClusterError } from "../../packages/holdfast/src/ports/index.ts";
-import type { Cluster, ReplicaState, PeerClusters } from "../../packages/holdfast/src/ports/index.ts";
+import { Controller, StoreReconciler } from "@holdfast/controller";
+import type { ReplicaState } from "@holdfast/controller/ports";
+import { parseFleet } from "@holdfast/fleet";
+import type { Fleet, PostgresqlStore, SiteName } from "@holdfast/fleet";
+import { unwrap } from "@holdfast/fleet/base";
+import type { Random } from "@holdfast/fleet/base";
+import type { KeptStatus, SiteStatus } from "@holdfast/fleet/stored-formats";
+import { ClusterError } from "@holdfast/kubernetes";
+import type { Cluster, PeerClusters } from "@holdfast/kubernetes";
 import {
   SimulatedCluster,
   SimulatedDatabase,
@@ -16,7 +17,7 @@ import {
   SimulatedNameServer,
   SimulatedProber,
   VirtualClock,
-} from "../../packages/holdfast/src/simulator/index.ts";
+} from "@holdfast/simulator";
 
 const file = new URL("../../examples/ratings/holdfast.yaml", import.meta.url);
 export const fleet = unwrap(parseFleet(readFileSync(file, "utf8"), "holdfast.yaml"));

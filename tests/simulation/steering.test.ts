@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { SiteName } from "../../packages/holdfast/src/core/spec/index.ts";
+import type { SiteName } from "@holdfast/fleet";
 import { fleet, fleetWith, host, placeAt, portland, seattle, store } from "./small-fleet.ts";
 
 const [seattleName, portlandName] = store.sites as [SiteName, SiteName];

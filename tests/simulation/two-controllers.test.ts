@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { ClusterError } from "../../packages/holdfast/src/ports/index.ts";
+import { ClusterError } from "@holdfast/kubernetes";
 import { SmallFleet } from "./small-fleet.ts";
 import type { Replica } from "./small-fleet.ts";
 

@@ -1,12 +1,12 @@
 import { mkdirSync, realpathSync } from "node:fs";
 import { once } from "node:events";
-import { Agent } from "./agent.ts";
-import { findBinaries } from "./binaries.ts";
-import { followSecrets } from "./config.ts";
-import { createApi, readByLeader } from "./http.ts";
+import { Agent } from "./control/agent.ts";
+import { findBinaries } from "./server/binaries.ts";
+import { followSecrets } from "./config/config.ts";
+import { createApi, readByLeader } from "./control/http.ts";
 import { createLog } from "./log.ts";
-import { ownEndpoints } from "./own-endpoints.ts";
-import { chooseRunAs } from "./run-as.ts";
+import { ownEndpoints } from "./control/own-endpoints.ts";
+import { chooseRunAs } from "./server/run-as.ts";
 
 /** The controller of a primary's site reads the state with each renewal of the lease. */
 const LAST_READ_WITHIN_MS = 2000;

@@ -3,7 +3,7 @@ import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ImageConfig, ImageIndex, ImageManifest } from "../../../packages/holdfast/src/container-images/oci.ts";
+import type { ImageConfig, ImageIndex, ImageManifest } from "../../../packages/deploy/src/images/oci.ts";
 
 /** A container of an image that skopeo wrote to a folder, with the restrictions of our manifests. It shares the machine's network. */
 export class Container {

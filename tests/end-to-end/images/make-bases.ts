@@ -3,11 +3,11 @@ import { readFileSync, realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { archiveOf, fileAt, filesBelow } from "../../../packages/holdfast/src/container-images/layer.ts";
-import type { LayerFile } from "../../../packages/holdfast/src/container-images/layer.ts";
-import { contentOf, digestOf, jsonContent, mediaTypes } from "../../../packages/holdfast/src/container-images/oci.ts";
-import type { ImageConfig, ImageManifest } from "../../../packages/holdfast/src/container-images/oci.ts";
-import { saveImages } from "../../../packages/holdfast/src/container-images/save-images.ts";
+import { saveImages } from "@holdfast/deploy/images";
+import { archiveOf, fileAt, filesBelow } from "../../../packages/deploy/src/images/layer.ts";
+import type { LayerFile } from "../../../packages/deploy/src/images/layer.ts";
+import { contentOf, digestOf, jsonContent, mediaTypes } from "../../../packages/deploy/src/images/oci.ts";
+import type { ImageConfig, ImageManifest } from "../../../packages/deploy/src/images/oci.ts";
 
 const platform = { os: "linux", architecture: process.arch === "x64" ? "amd64" : process.arch };
 

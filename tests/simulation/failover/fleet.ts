@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
-import { unwrap } from "../../../packages/holdfast/src/base/index.ts";
-import { parseFleet } from "../../../packages/holdfast/src/core/spec/index.ts";
-import type { Fleet, PostgresqlStore, SiteName } from "../../../packages/holdfast/src/core/spec/index.ts";
-import type { Drain } from "../../../packages/holdfast/src/simulator/index.ts";
+import { parseFleet } from "@holdfast/fleet";
+import type { Fleet, PostgresqlStore, SiteName } from "@holdfast/fleet";
+import { unwrap } from "@holdfast/fleet/base";
+import type { Drain } from "@holdfast/simulator";
 
 /** Two sites and a witness, as in the example. */
 export const fleet = readFleet("examples/ratings/holdfast.yaml");

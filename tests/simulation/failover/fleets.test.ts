@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { useLightAbortControllers } from "../../../packages/holdfast/src/cli/simulate/light-abort.ts";
-import type { Fleet, PostgresqlStore, SiteName } from "../../../packages/holdfast/src/core/spec/index.ts";
-import { simulateRuns } from "../../../packages/holdfast/src/simulator/index.ts";
+import type { Fleet, PostgresqlStore, SiteName } from "@holdfast/fleet";
+import { simulateRuns, useLightAbortControllers } from "@holdfast/simulator";
 import { drain, fleet, storeOf, threeSites } from "./fleet.ts";
 import { findAnyViolation } from "./mutants/find-violation.ts";
 import { startMutant } from "./mutants/mutation.ts";

@@ -13,7 +13,7 @@ import { syncSetMutants } from "./mutants/sync-set-mutants.ts";
 /**
  * Checks that each rule of the protocol is necessary, and that the simulator detects a broken one. Each mutant breaks one rule of the production
  * program, which itself passes the same runs. The reporter's annotations show in which run a mutant was detected.
- * An agent that accepts an older revision needs longer delays than these runs have, so that mutant is in core/failover/promises.test.ts.
+ * An agent that accepts an older revision needs longer delays than these runs have, so that mutant is in failover/src/lease/promises.test.ts.
  */
 
 /** `likely`: the run in which a rare violation was found before. The search starts there. */

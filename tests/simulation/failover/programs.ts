@@ -1,6 +1,6 @@
-import type { SiteName } from "../../../packages/holdfast/src/core/spec/index.ts";
-import type { Manifest } from "../../../packages/holdfast/src/ports/index.ts";
-import type { SitePorts, SiteProgram, StartSite } from "../../../packages/holdfast/src/simulator/index.ts";
+import type { SiteName } from "@holdfast/fleet";
+import type { Manifest } from "@holdfast/kubernetes";
+import type { SitePorts, SiteProgram, StartSite } from "@holdfast/simulator";
 import { hostOf, lease, sites, voters } from "./fleet.ts";
 
 /** Simple or deliberately broken controllers with known behaviour, for testing the simulator itself. */

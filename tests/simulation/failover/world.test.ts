@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { PostgresqlStore } from "../../../packages/holdfast/src/core/spec/index.ts";
-import { percentile, setupOf, simulateRun, simulateRuns } from "../../../packages/holdfast/src/simulator/index.ts";
-import type { Fault, StartSite, TimedFault } from "../../../packages/holdfast/src/simulator/index.ts";
+import type { PostgresqlStore } from "@holdfast/fleet";
+import { percentile, setupOf, simulateRun, simulateRuns } from "@holdfast/simulator";
+import type { Fault, StartSite, TimedFault } from "@holdfast/simulator";
 import { drain, fleet, sites, store } from "./fleet.ts";
 import { loadProgram, naiveProgram, staticProgram } from "./programs.ts";
 

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../packages/holdfast/src/base/index.ts";
-import { LeaseClient } from "../../../packages/holdfast/src/controller/store/lease-client.ts";
-import { failoverRules as rules } from "../../../packages/holdfast/src/core/failover/index.ts";
-import { serving, settings } from "../../../packages/holdfast/src/core/failover/testing/samples.ts";
-import type { DatabaseState } from "../../../packages/holdfast/src/ports/index.ts";
+import type { DatabaseState } from "@holdfast/controller/ports";
+import { failoverRules as rules } from "@holdfast/failover/lease";
+import { serving, settings } from "@holdfast/failover/testing/samples";
+import { instant } from "@holdfast/fleet/base";
+import { LeaseClient } from "../../../packages/controller/src/loops/store/lease-client.ts";
 import { PORTLAND, SEATTLE, STORE, THREE, Voters } from "./voters.ts";
 
 const { signal } = new AbortController();

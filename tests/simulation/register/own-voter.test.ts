@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { followOwnVoter } from "../../../packages/holdfast/src/controller/register/own-voter.ts";
-import { ErrorLog } from "../../../packages/holdfast/src/controller/error-log.ts";
+import { followOwnVoter } from "../../../packages/controller/src/loops/register/own-voter.ts";
+import { ErrorLog } from "../../../packages/controller/src/loops/error-log.ts";
 import { SEATTLE, STORE, Voters } from "./voters.ts";
 import type { Note } from "./voters.ts";
 

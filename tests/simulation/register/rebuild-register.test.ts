@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { rebuildRegister } from "../../../packages/holdfast/src/controller/register/rebuild-register.ts";
-import { ClusterError } from "../../../packages/holdfast/src/ports/index.ts";
+import { rebuildRegister } from "@holdfast/controller";
+import { ClusterError } from "@holdfast/kubernetes";
 import { PORTLAND, STORE, THREE, Voters } from "./voters.ts";
 
 it("rebuilds the register although controllers keep writing to one voter", async () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { StoreRegister } from "../../../packages/holdfast/src/controller/register/store-register.ts";
+import type { SiteName } from "@holdfast/fleet";
+import type { StoreRegister } from "../../../packages/controller/src/loops/register/store-register.ts";
 import { BOISE, PORTLAND, SEATTLE, THREE, TIMEOUT_MS, Voters } from "./voters.ts";
 import type { Note } from "./voters.ts";
-import type { SiteName } from "../../../packages/holdfast/src/core/spec/index.ts";
 
 const { signal } = new AbortController();
 const append = (text: string) => (current: Note | undefined) => current && { text: `${current.text} ${text}` };

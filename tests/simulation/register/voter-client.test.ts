@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { emptyAcceptor } from "../../../packages/holdfast/src/core/quorum/index.ts";
-import type { AcceptorState, Register, VoteRequest } from "../../../packages/holdfast/src/core/quorum/index.ts";
-import { VoterClient } from "../../../packages/holdfast/src/controller/register/voter-client.ts";
+import { emptyAcceptor } from "@holdfast/failover/quorum";
+import type { AcceptorState, Register, VoteRequest } from "@holdfast/failover/quorum";
+import { VoterClient } from "../../../packages/controller/src/loops/register/voter-client.ts";
 import { SEATTLE, STORE, Voters } from "./voters.ts";
 import type { Note } from "./voters.ts";
 

@@ -1,16 +1,16 @@
-import { assert } from "../../../packages/holdfast/src/base/index.ts";
-import { emptyAcceptor } from "../../../packages/holdfast/src/core/quorum/index.ts";
-import type { AcceptorState } from "../../../packages/holdfast/src/core/quorum/index.ts";
-import type { SiteName } from "../../../packages/holdfast/src/core/spec/index.ts";
-import { ClusterError } from "../../../packages/holdfast/src/ports/index.ts";
-import type { Cluster, KubernetesObject, PeerClusters } from "../../../packages/holdfast/src/ports/index.ts";
-import { SimulatedCluster, VirtualClock } from "../../../packages/holdfast/src/simulator/index.ts";
+import { emptyAcceptor } from "@holdfast/failover/quorum";
+import type { AcceptorState } from "@holdfast/failover/quorum";
+import type { SiteName } from "@holdfast/fleet";
+import { assert } from "@holdfast/fleet/base";
+import { ClusterError } from "@holdfast/kubernetes";
+import type { Cluster, KubernetesObject, PeerClusters } from "@holdfast/kubernetes";
+import { SimulatedCluster, VirtualClock } from "@holdfast/simulator";
 import {
   registerReference,
   stateOf,
   withState,
-} from "../../../packages/holdfast/src/controller/register/register-object.ts";
-import { StoreRegister } from "../../../packages/holdfast/src/controller/register/store-register.ts";
+} from "../../../packages/controller/src/loops/register/register-object.ts";
+import { StoreRegister } from "../../../packages/controller/src/loops/register/store-register.ts";
 
 /** Value of the register: the list of changes that led to it, so that lost changes can be detected. */
 export interface Note {

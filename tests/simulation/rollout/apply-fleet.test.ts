@@ -1,17 +1,11 @@
 import { beforeEach, expect, it } from "vitest";
-import { SYSTEM_NAMESPACE } from "../../../packages/holdfast/src/core/cluster-objects/index.ts";
-import { membersOf } from "../../../packages/holdfast/src/core/spec/index.ts";
-import type { Manifest } from "../../../packages/holdfast/src/ports/index.ts";
-import {
-  applyFleet,
-  observeSite,
-  readRevisions,
-  recordRevision,
-  revisionBefore,
-} from "../../../packages/holdfast/src/rollout/index.ts";
-import type { SitePlan, SiteResult } from "../../../packages/holdfast/src/rollout/index.ts";
-import { SimulatedCluster, VirtualClock } from "../../../packages/holdfast/src/simulator/index.ts";
-import { ratings } from "../site-secrets/clusters.ts";
+import { applyFleet, observeSite, readRevisions, recordRevision, revisionBefore } from "@holdfast/deploy/rollout";
+import type { SitePlan, SiteResult } from "@holdfast/deploy/rollout";
+import { membersOf } from "@holdfast/fleet";
+import { SYSTEM_NAMESPACE } from "@holdfast/fleet/cluster-objects";
+import type { Manifest } from "@holdfast/kubernetes";
+import { SimulatedCluster, VirtualClock } from "@holdfast/simulator";
+import { ratings } from "../secrets/clusters.ts";
 
 const { signal } = new AbortController();
 const fleet = { ...ratings, sites: [], stores: [] };

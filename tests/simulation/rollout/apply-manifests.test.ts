@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../packages/holdfast/src/base/index.ts";
-import type { Clock } from "../../../packages/holdfast/src/base/index.ts";
-import type { DeploymentTarget, KubernetesObject, Manifest } from "../../../packages/holdfast/src/ports/index.ts";
-import type { Fleet, SiteName } from "../../../packages/holdfast/src/core/spec/index.ts";
-import { ClusterError } from "../../../packages/holdfast/src/ports/index.ts";
-import { RolloutError, applyManifests, observeSite } from "../../../packages/holdfast/src/rollout/index.ts";
-import type { ApplyOptions, RolloutProgress } from "../../../packages/holdfast/src/rollout/index.ts";
-import { SimulatedCluster, VirtualClock } from "../../../packages/holdfast/src/simulator/index.ts";
-import type { ResourceType } from "../../../packages/pocket-cluster/src/store/index.ts";
+import { RolloutError, applyManifests, observeSite } from "@holdfast/deploy/rollout";
+import type { ApplyOptions, RolloutProgress } from "@holdfast/deploy/rollout";
+import type { Fleet, SiteName } from "@holdfast/fleet";
+import { instant } from "@holdfast/fleet/base";
+import type { Clock } from "@holdfast/fleet/base";
+import { ClusterError } from "@holdfast/kubernetes";
+import type { DeploymentTarget, KubernetesObject, Manifest } from "@holdfast/kubernetes";
+import type { ResourceType } from "@holdfast/pocket-cluster/store";
+import { SimulatedCluster, VirtualClock } from "@holdfast/simulator";
 
 const labels = {
   "app.kubernetes.io/managed-by": "holdfast",

@@ -1,11 +1,11 @@
 import { beforeEach, expect, it } from "vitest";
-import { REGISTER_NAMESPACE, SYSTEM_NAMESPACE } from "../../../packages/holdfast/src/core/cluster-objects/index.ts";
-import type { Manifest } from "../../../packages/holdfast/src/ports/index.ts";
-import { deleteFleet } from "../../../packages/holdfast/src/rollout/index.ts";
-import type { TargetSite } from "../../../packages/holdfast/src/rollout/index.ts";
-import { lockRollout } from "../../../packages/holdfast/src/rollout/rollout-lock.ts";
-import { SimulatedCluster, VirtualClock } from "../../../packages/holdfast/src/simulator/index.ts";
-import { ratings } from "../site-secrets/clusters.ts";
+import { deleteFleet } from "@holdfast/deploy/rollout";
+import type { TargetSite } from "@holdfast/deploy/rollout";
+import { REGISTER_NAMESPACE, SYSTEM_NAMESPACE } from "@holdfast/fleet/cluster-objects";
+import type { Manifest } from "@holdfast/kubernetes";
+import { SimulatedCluster, VirtualClock } from "@holdfast/simulator";
+import { lockRollout } from "../../../packages/deploy/src/rollout/rollout-lock.ts";
+import { ratings } from "../secrets/clusters.ts";
 
 const { signal } = new AbortController();
 const [{ name }] = ratings.sites as unknown as readonly [(typeof ratings.sites)[number]];

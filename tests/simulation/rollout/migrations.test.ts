@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { SYSTEM_NAMESPACE } from "../../../packages/holdfast/src/core/cluster-objects/index.ts";
-import type { SiteName } from "../../../packages/holdfast/src/core/spec/index.ts";
-import type { Manifest } from "../../../packages/holdfast/src/ports/index.ts";
-import { findPendingMigrations, runMigrations } from "../../../packages/holdfast/src/rollout/index.ts";
-import type { MigrationSite } from "../../../packages/holdfast/src/rollout/index.ts";
-import { SimulatedCluster, VirtualClock } from "../../../packages/holdfast/src/simulator/index.ts";
+import { findPendingMigrations, runMigrations } from "@holdfast/deploy/rollout";
+import type { MigrationSite } from "@holdfast/deploy/rollout";
+import type { SiteName } from "@holdfast/fleet";
+import { SYSTEM_NAMESPACE } from "@holdfast/fleet/cluster-objects";
+import type { Manifest } from "@holdfast/kubernetes";
+import { SimulatedCluster, VirtualClock } from "@holdfast/simulator";
 
 const { signal } = new AbortController();
 const names = ["seattle", "portland"] as SiteName[];

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from "vitest";
-import { ROLLOUT_LEASE, SYSTEM_NAMESPACE } from "../../../packages/holdfast/src/core/cluster-objects/index.ts";
-import { lockRollout } from "../../../packages/holdfast/src/rollout/rollout-lock.ts";
-import { SimulatedCluster, VirtualClock } from "../../../packages/holdfast/src/simulator/index.ts";
+import { ROLLOUT_LEASE, SYSTEM_NAMESPACE } from "@holdfast/fleet/cluster-objects";
+import { SimulatedCluster, VirtualClock } from "@holdfast/simulator";
+import { lockRollout } from "../../../packages/deploy/src/rollout/rollout-lock.ts";
 
 let clock: VirtualClock;
 let cluster: SimulatedCluster;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { segmentName } from "../base-backup/wal-messages.ts";
-import { formatLsn } from "../lsn.ts";
+import { segmentName } from "../replication/base-backup/wal-messages.ts";
+import { formatLsn } from "../replication/lsn.ts";
 import { backupsFor, isContinuous, readArchive, SEGMENT_BYTES, type BaseBackup } from "./archive.ts";
 import { chooseArchive, findConflictingArchive } from "./catalogue.ts";
 

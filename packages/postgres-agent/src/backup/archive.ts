@@ -1,5 +1,5 @@
-import type { TimelineEnd } from "../lineage.ts";
-import { parseLsn, type Lsn } from "../lsn.ts";
+import type { TimelineEnd } from "../replication/lineage.ts";
+import { parseLsn, type Lsn } from "../replication/lsn.ts";
 import type { RowCounts } from "./row-counts.ts";
 import type { StoredObject } from "./targets/target.ts";
 

@@ -1,4 +1,4 @@
-import { parseTimelineHistory } from "../lineage.ts";
+import { parseTimelineHistory } from "../replication/lineage.ts";
 import {
   backupsFor,
   parseBaseBackup,

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client } from "pg";
-import type { AgentConfig } from "../config.ts";
-import { idsIn, offerReplacement, promotionsOf, REPLACED } from "../prepare.ts";
-import { parseSyncStandbys } from "../settings.ts";
-import { isInRecovery, resolveUpstream, withUpstream } from "../upstream.ts";
+import type { AgentConfig } from "../config/config.ts";
+import { idsIn, offerReplacement, promotionsOf, REPLACED } from "../provisioning/prepare.ts";
+import { parseSyncStandbys } from "../server/settings.ts";
+import { isInRecovery, resolveUpstream, withUpstream } from "../replication/upstream.ts";
 import type { BackupPlan } from "./plan.ts";
 import { valueOf } from "./row-counts.ts";
 import type { Restored } from "./tool.ts";

@@ -1,5 +1,5 @@
 import type { Client } from "pg";
-import type { AgentConfig } from "../config.ts";
+import type { AgentConfig } from "../config/config.ts";
 import { messageOf } from "../log.ts";
 import type { BackupPlan } from "./plan.ts";
 import { listTables, valueOf } from "./row-counts.ts";

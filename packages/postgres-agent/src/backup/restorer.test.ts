@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pino } from "pino";
 import { expect, it, onTestFinished } from "vitest";
-import type { AgentConfig } from "../config.ts";
+import type { AgentConfig } from "../config/config.ts";
 import type { BackupPlan } from "./plan.ts";
 import { Restorer } from "./restorer.ts";
 import type { BackupTool, Restored } from "./tool.ts";

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { AgentConfig } from "../config.ts";
-import { writeDurably } from "../files.ts";
+import type { AgentConfig } from "../config/config.ts";
+import { writeDurably } from "../storage/files.ts";
 import { messageOf, type Log } from "../log.ts";
-import { offerReplacement } from "../prepare.ts";
+import { offerReplacement } from "../provisioning/prepare.ts";
 import type { BackupRequest, BackupStatus, RehearsalStatus, RestoredStatus } from "./contract.ts";
 import { replaceInPlace } from "./in-place.ts";
 import type { BackupPlan } from "./plan.ts";

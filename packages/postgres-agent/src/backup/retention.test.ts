@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { formatLsn } from "../lsn.ts";
+import { formatLsn } from "../replication/lsn.ts";
 import { readArchive, SEGMENT_BYTES, type Archive, type BaseBackup } from "./archive.ts";
 import { expired } from "./retention.ts";
 import { isDue, previousRuns } from "./schedule.ts";

@@ -1,6 +1,6 @@
 import type { Client } from "pg";
-import { formatLsn, parseLsn, type Lsn } from "../lsn.ts";
-import { createSlot, dropSlot } from "../slots.ts";
+import { formatLsn, parseLsn, type Lsn } from "../replication/lsn.ts";
+import { createSlot, dropSlot } from "../replication/slots.ts";
 
 export interface WalEnd {
   /** Every commit before `at` is before this position. */

@@ -1,8 +1,8 @@
 import { PassThrough, type Readable } from "node:stream";
 import type { Client } from "pg";
-import { receiveArchive, type ArchiveOptions, type WalPoint } from "../base-backup/receive.ts";
-import { formatLsn, latest, type Lsn } from "../lsn.ts";
-import { sizeOfDatabases } from "../upstream.ts";
+import { receiveArchive, type ArchiveOptions, type WalPoint } from "../replication/base-backup/receive.ts";
+import { formatLsn, latest, type Lsn } from "../replication/lsn.ts";
+import { sizeOfDatabases } from "../replication/upstream.ts";
 import type { BaseBackup } from "./archive.ts";
 import type { RowCounts } from "./row-counts.ts";
 import { endOfWal } from "./source-server.ts";

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { WalPoint } from "../base-backup/receive.ts";
-import { segmentName } from "../base-backup/wal-messages.ts";
-import type { WalSink } from "../base-backup/wal-stream.ts";
-import type { Lsn } from "../lsn.ts";
+import type { WalPoint } from "../replication/base-backup/receive.ts";
+import { segmentName } from "../replication/base-backup/wal-messages.ts";
+import type { WalSink } from "../replication/base-backup/wal-stream.ts";
+import type { Lsn } from "../replication/lsn.ts";
 import { SEGMENT_BYTES } from "./archive.ts";
 import { seal, suffixFor, type Keys } from "./sealing.ts";
 import type { BackupTarget } from "./targets/target.ts";

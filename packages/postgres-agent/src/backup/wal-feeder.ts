@@ -2,7 +2,7 @@ import { chownSync } from "node:fs";
 import { mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Owner } from "../files.ts";
+import type { Owner } from "../storage/files.ts";
 import { parseWalObject, SEGMENT_BYTES } from "./archive.ts";
 import fetchScript from "./fetch.sh" with { type: "text" };
 import { unseal, type Keys } from "./sealing.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { segmentName } from "../base-backup/wal-messages.ts";
+import { segmentName } from "../replication/base-backup/wal-messages.ts";
 import { SEGMENT_BYTES } from "./archive.ts";
 import { archiveStartPoint, type WalSource } from "./wal-start.ts";
 

@@ -1,6 +1,6 @@
-import type { WalPoint } from "../base-backup/receive.ts";
-import type { TimelineEnd } from "../lineage.ts";
-import type { Lsn } from "../lsn.ts";
+import type { WalPoint } from "../replication/base-backup/receive.ts";
+import type { TimelineEnd } from "../replication/lineage.ts";
+import type { Lsn } from "../replication/lsn.ts";
 import { effectiveEnds, parseWalObject, SEGMENT_BYTES, segmentOf } from "./archive.ts";
 import type { StoredObject } from "./targets/target.ts";
 

@@ -7,8 +7,8 @@ import { onTestFinished } from "vitest";
 import { SEGMENT_BYTES } from "../backup/archive.ts";
 import { keysOf } from "../backup/plan.ts";
 import { FolderTarget } from "../backup/targets/folder-target.ts";
-import { segmentName } from "../base-backup/wal-messages.ts";
-import { formatLsn } from "../lsn.ts";
+import { segmentName } from "../replication/base-backup/wal-messages.ts";
+import { formatLsn } from "../replication/lsn.ts";
 
 /** A target in a temporary folder, for archives of the store `db` without real content. */
 export async function folderArchive() {

@@ -1,6 +1,6 @@
 import { createPrivateKey } from "node:crypto";
-import { createCertificate } from "../../../pocket-cluster/src/api/pki/certificate.ts";
-import type { TlsFiles } from "../tls.ts";
+import { createCertificate } from "@holdfast/deploy/x509";
+import type { TlsFiles } from "../config/tls.ts";
 
 /** Creates a server certificate for these names, with its own certificate authority. */
 export function makeTlsFiles(names: readonly string[] = ["localhost"]): TlsFiles {

@@ -1,5 +1,5 @@
-import { agentRules } from "../../../../packages/holdfast/src/simulator/index.ts";
-import type { AgentRules } from "../../../../packages/holdfast/src/simulator/index.ts";
+import { agentRules } from "@holdfast/simulator";
+import type { AgentRules } from "@holdfast/simulator";
 import type { Mutant } from "./mutation.ts";
 
 const mutant = (rule: string, name: string, agent: Partial<AgentRules>): Mutant => ({

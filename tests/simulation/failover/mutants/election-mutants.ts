@@ -1,6 +1,6 @@
-import { evaluateRequest, failoverRules, versionOf } from "../../../../packages/holdfast/src/core/failover/index.ts";
-import type { FailoverRules, Lease } from "../../../../packages/holdfast/src/core/failover/index.ts";
-import type { SiteName } from "../../../../packages/holdfast/src/core/spec/index.ts";
+import { evaluateRequest, failoverRules, versionOf } from "@holdfast/failover/lease";
+import type { FailoverRules, Lease } from "@holdfast/failover/lease";
+import type { SiteName } from "@holdfast/fleet";
 import type { Mutant } from "./mutation.ts";
 
 const { applyTransition, nextPrimaryTransition, nextStandbyTransition, desiredRole } = failoverRules;

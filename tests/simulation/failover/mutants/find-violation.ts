@@ -1,6 +1,5 @@
-import { useLightAbortControllers } from "../../../../packages/holdfast/src/cli/simulate/light-abort.ts";
-import { agentRules, setupOf, simulateRun } from "../../../../packages/holdfast/src/simulator/index.ts";
-import type { RunOutcome } from "../../../../packages/holdfast/src/simulator/index.ts";
+import { agentRules, setupOf, simulateRun, useLightAbortControllers } from "@holdfast/simulator";
+import type { RunOutcome } from "@holdfast/simulator";
 import { drain } from "../fleet.ts";
 import { startMutant } from "./mutation.ts";
 import type { Mutation } from "./mutation.ts";

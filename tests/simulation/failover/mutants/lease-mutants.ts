@@ -1,5 +1,5 @@
-import { evaluateRequest, failoverRules } from "../../../../packages/holdfast/src/core/failover/index.ts";
-import type { DatabaseState, DesiredDatabase } from "../../../../packages/holdfast/src/ports/index.ts";
+import type { DatabaseState, DesiredDatabase } from "@holdfast/controller/ports";
+import { evaluateRequest, failoverRules } from "@holdfast/failover/lease";
 import type { Mutant, Mutation } from "./mutation.ts";
 import { changeDesired, without } from "./mutation.ts";
 

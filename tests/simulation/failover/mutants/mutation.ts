@@ -1,9 +1,10 @@
-import { startStoreReconciler } from "../../../../packages/holdfast/src/cli/simulate/store-reconciler-program.ts";
-import { failoverRules } from "../../../../packages/holdfast/src/core/failover/index.ts";
-import type { evaluateRequest, FailoverRules } from "../../../../packages/holdfast/src/core/failover/index.ts";
-import type { Fleet, PostgresqlStore, SiteName } from "../../../../packages/holdfast/src/core/spec/index.ts";
-import type { Cluster, DatabaseControl, DesiredDatabase } from "../../../../packages/holdfast/src/ports/index.ts";
-import type { AgentRules, SitePorts, StartSite } from "../../../../packages/holdfast/src/simulator/index.ts";
+import type { DatabaseControl, DesiredDatabase } from "@holdfast/controller/ports";
+import { failoverRules } from "@holdfast/failover/lease";
+import type { evaluateRequest, FailoverRules } from "@holdfast/failover/lease";
+import type { Fleet, PostgresqlStore, SiteName } from "@holdfast/fleet";
+import type { Cluster } from "@holdfast/kubernetes";
+import { startStoreReconciler } from "@holdfast/simulator";
+import type { AgentRules, SitePorts, StartSite } from "@holdfast/simulator";
 
 /** A bug to inject: broken rules of the store reconciler, or a wrapper that falsifies its requests or responses. */
 export interface Mutation {

@@ -1,6 +1,6 @@
-import type { Fleet, PostgresqlStore } from "../../../../packages/holdfast/src/core/spec/index.ts";
-import type { Fault, TimedFault } from "../../../../packages/holdfast/src/simulator/index.ts";
-import { SeededRandom } from "../../../../packages/holdfast/src/simulator/time/seeded-random.ts";
+import type { Fleet, PostgresqlStore } from "@holdfast/fleet";
+import { SeededRandom } from "@holdfast/simulator";
+import type { Fault, TimedFault } from "@holdfast/simulator";
 import { fleet, storeOf, threeSites } from "../fleet.ts";
 
 /** A fault scenario. Random faults rarely trigger a specific bug, so the faults are fixed and only their times vary. */

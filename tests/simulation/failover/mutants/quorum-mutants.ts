@@ -1,5 +1,5 @@
-import type { Cluster, Manifest } from "../../../../packages/holdfast/src/ports/index.ts";
-import { ClusterError } from "../../../../packages/holdfast/src/ports/index.ts";
+import { ClusterError } from "@holdfast/kubernetes";
+import type { Cluster, Manifest } from "@holdfast/kubernetes";
 import { instead, without } from "./mutation.ts";
 import type { Mutant } from "./mutation.ts";
 

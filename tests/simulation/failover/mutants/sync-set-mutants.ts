@@ -1,7 +1,7 @@
-import { failoverRules } from "../../../../packages/holdfast/src/core/failover/index.ts";
-import type { FailoverRules, Lease, PrimaryMemory } from "../../../../packages/holdfast/src/core/failover/index.ts";
-import type { DatabaseState } from "../../../../packages/holdfast/src/ports/index.ts";
-import type { SiteName } from "../../../../packages/holdfast/src/core/spec/index.ts";
+import type { DatabaseState } from "@holdfast/controller/ports";
+import { failoverRules } from "@holdfast/failover/lease";
+import type { FailoverRules, Lease, PrimaryMemory } from "@holdfast/failover/lease";
+import type { SiteName } from "@holdfast/fleet";
 import type { Mutant } from "./mutation.ts";
 
 const { applyTransition, observePrimary, nextPrimaryTransition, nextStandbyTransition, desiredRole } = failoverRules;

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, open, readdir, readFile, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { syncFolder } from "../../files.ts";
+import { syncFolder } from "../../storage/files.ts";
 import { isObjectName, type BackupTarget, type StoredObject } from "./target.ts";
 
 /** Prefix of files that are being written. It isn't valid in object names, so `list` never returns them. */

@@ -1,7 +1,7 @@
 import { timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { createServer, type Server } from "node:https";
-import type { TlsFiles } from "../../tls.ts";
+import type { TlsFiles } from "../../config/tls.ts";
 import { sha256, signRequest } from "./signature.ts";
 import { isObjectName, isReplaced, type BackupTarget } from "./target.ts";
 

@@ -1,0 +1,2 @@
+export { addressLookup } from "./address-lookup.ts";
+export { jsonLog } from "./json-log.ts";

@@ -1,0 +1,12 @@
+export { addonsAt, installedAt, renderAddon } from "./addons.ts";
+export { chartsAt, hostOf } from "./chart-source.ts";
+export { operatedStores } from "./database-operators.ts";
+export { imageSource, mirroredImage, publishedName, reaches } from "./image-source.ts";
+export type { PublishedImage } from "./image-source.ts";
+export { ingressDeployment } from "./ingress-controllers.ts";
+export { alertsOf, prometheusGroups, promql } from "./monitoring/alerts.ts";
+export type { Alert } from "./monitoring/alerts.ts";
+export { dashboard } from "./monitoring/dashboard.ts";
+export type { ChartPin, PlatformChart } from "./platform-chart.ts";
+export { addonCharts, platformCharts } from "./platform-charts.ts";
+export { prometheusValues } from "./prometheus.ts";

@@ -1,0 +1,2 @@
+export { createCertificate } from "./certificate.ts";
+export type { KeyPair, Subject } from "./certificate.ts";

@@ -1,0 +1,1 @@
+export { kubernetesFamily } from "./files.ts";

@@ -1,0 +1,14 @@
+export { assert, unreachable } from "./assert.ts";
+export type { Brand } from "./brand.ts";
+export { ConnectionLimit } from "./connection-limit.ts";
+export { HoldfastError } from "./problem.ts";
+export type { Problem, ProblemCode, SourcePosition } from "./problem.ts";
+export { problemCodes } from "./problem-codes.ts";
+export { err, ok, unwrap } from "./result.ts";
+export type { Result } from "./result.ts";
+export { elapsedMs, instant } from "./time.ts";
+export type { Clock, Instant, Random } from "./time.ts";
+export { version } from "./version.ts";
+export { unlessAborted } from "./unless-aborted.ts";
+export { prettyJson } from "./pretty-json.ts";
+export { canonicalJson } from "./canonical-json.ts";

@@ -1,0 +1,2 @@
+export { realClock, realRandom } from "./clock.ts";
+export { makeFolder } from "./make-folder.ts";

@@ -1,0 +1,64 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { closeSync, openSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { HoldfastError } from "@holdfast/fleet/base";
+import type { Problem } from "@holdfast/fleet/base";
+import type { LabStatus } from "@holdfast/lab";
+import type { Terminal } from "../../terminal/terminal.ts";
+import { json } from "./json.ts";
+import { emptySummary, readySummary } from "./status.ts";
+import type { SupervisorMessage } from "./supervise.ts";
+import type { UpOptions } from "./up-options.ts";
+
+/** Starts the supervisor in its own session, shows its progress, and returns when the lab is ready. */
+export async function upDetached(file: string, options: UpOptions, terminal: Terminal): Promise<void> {
+  const logFile = join(tmpdir(), `holdfast-supervisor-${process.getuid?.() ?? 0}.log`);
+  // Deletes the old file first: another user may have put a file or link of this name into the shared folder.
+  rmSync(logFile, { force: true });
+  const log = openSync(logFile, "wx", 0o600);
+  const [script = ""] = process.argv.slice(1);
+  const supervisor = spawn(
+    process.execPath,
+    [
+      script,
+      "lab",
+      "up",
+      file,
+      "--supervise",
+      "--port",
+      String(options.port),
+      ...(options.empty === true ? ["--empty"] : []),
+    ],
+    { detached: true, stdio: ["ignore", log, log, "ipc"] },
+  );
+  closeSync(log);
+  const status = await new Promise<LabStatus>((resolve, reject) => {
+    supervisor.on("message", (message: SupervisorMessage) => {
+      if (message.kind === "event" && options.format === "text") terminal.err(`  ${message.text}\n`);
+      if (message.kind === "ready") resolve(message.status);
+      if (message.kind === "failed") reject(new HoldfastError(message.problems as [Problem, ...Problem[]]));
+    });
+    void once(supervisor, "exit").then(([code]) => {
+      reject(
+        new HoldfastError([
+          {
+            code: "lab-ended",
+            message: `the lab's supervisor exited unexpectedly (exit code ${String(code)})`,
+            hint: `See its log: ${logFile}`,
+          },
+        ]),
+      );
+    });
+  });
+  supervisor.unref();
+  if (supervisor.connected) supervisor.disconnect();
+  terminal.out(
+    options.format === "json"
+      ? json(status)
+      : options.empty === true
+        ? emptySummary(status, file, terminal)
+        : readySummary(status, terminal),
+  );
+}

@@ -1,2 +1,0 @@
-export { aksEngineFamily } from "./files.ts";
-export { nodeProxyImage } from "./proxy.ts";

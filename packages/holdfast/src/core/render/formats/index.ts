@@ -1,6 +1,0 @@
-export { markdownText } from "./markdown.ts";
-export { prettyJson } from "./pretty-json.ts";
-export { shellScript } from "./shell-script.ts";
-export type { ShellCall } from "./shell-script.ts";
-export { shellQuote } from "./shell.ts";
-export { toYaml } from "./yaml.ts";

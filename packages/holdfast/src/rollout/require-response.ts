@@ -1,7 +1,0 @@
-import { statusConfigMap } from "../api-contract/index.ts";
-import type { DeploymentTarget } from "../ports/index.ts";
-
-/** Rejects if the cluster doesn't respond. Uses a request that every user may make. */
-export async function requireResponse(cluster: DeploymentTarget, signal: AbortSignal): Promise<void> {
-  await cluster.get({ apiVersion: "v1", kind: "ConfigMap", ...statusConfigMap }, signal);
-}

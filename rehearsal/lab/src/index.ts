@@ -1,0 +1,18 @@
+export { ago, bytes } from "./amounts.ts";
+export { LabClient } from "./control-client.ts";
+export type { LabVerb } from "./control-server.ts";
+export { installDocumentdb } from "./documentdb/install.ts";
+export { findDocumentdbPackages } from "./documentdb/installed.ts";
+export { fleetInLab } from "./lab-fleet.ts";
+export type { FleetInLab } from "./lab-fleet.ts";
+export { ownCommand } from "./own-command.ts";
+export { drawLab } from "./live-view.ts";
+export { distFolder } from "./image-catalogue.ts";
+export { followLogs, podsWithLogs, readLogs } from "./logs.ts";
+export type { LogLine } from "./logs.ts";
+export { runLab } from "./run-lab.ts";
+export type { RunningLab } from "./run-lab.ts";
+export { Screen } from "./screen.ts";
+export { withOneController } from "./supply-site.ts";
+export type { LabStatus } from "./status.ts";
+export { startSettings } from "./lab-fleet.ts";

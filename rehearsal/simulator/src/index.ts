@@ -1,0 +1,18 @@
+export { SimulatedCluster } from "./cluster.ts";
+export { SimulatedDatabase, SimulatedDatabases } from "./databases.ts";
+export { SimulatedNameServer } from "./name-server.ts";
+export { SimulatedProber } from "./prober.ts";
+export { VirtualClock } from "./virtual-clock.ts";
+export { agentRules } from "./database/agent-rules.ts";
+export type { AgentRules } from "./database/agent-rules.ts";
+export type { Fault, FaultKind, TimedFault } from "./faults/fault.ts";
+export { simulateRun } from "./simulate-run.ts";
+export type { RunOutcome } from "./simulate-run.ts";
+export { percentile, simulateRuns } from "./simulate-runs.ts";
+export type { SimulationResult } from "./simulate-runs.ts";
+export type { SitePorts, SiteProgram, StartSite } from "./site-under-test.ts";
+export type { Drain } from "./time/scheduler.ts";
+export { setupOf } from "./world/setup.ts";
+export { useLightAbortControllers } from "./time/light-abort.ts";
+export { startStoreReconciler } from "./store-reconciler-program.ts";
+export { SeededRandom } from "./time/seeded-random.ts";
