@@ -248,26 +248,12 @@ it("brings cluster add-ons first, and leaves the application as it is where one 
 
 it("rolls back to another fleet file's revision, not to one that only caught up or put back what someone changed", () => {
   const revision = (number: number, source?: string) => {
-    return { number, at: "", by: "alice", version: "", digest: `${number}`, ...(source !== undefined && { source }) };
+    return { number, at: "", by: "alice", version: "", digest: "", ...(source !== undefined && { source }) };
   };
   const before = (...sources: readonly (string | undefined)[]) =>
-    revisionBefore([sources.map((source, index) => revision(index + 1, source)).reverse()])?.number;
+    revisionBefore(sources.map((source, index) => revision(index + 1, source)))?.number;
   expect(before("morning", "evening", "evening", "evening")).toBe(1);
   expect(before(undefined, "morning", "evening")).toBe(2);
   expect(before(undefined, undefined)).toBe(1);
   expect(before("morning", "morning")).toBe(undefined);
-});
-
-it("rolls back past a revision that has a new source but repeats the manifests, unless another site changed with that source", () => {
-  const site = (...revisions: readonly (readonly [number, string, string])[]) =>
-    revisions
-      .map(([number, source, digest]) => ({ number, at: "", by: "alice", version: "", source, digest }))
-      .reverse();
-  const north = site([1, "morning", "north 1"], [2, "evening", "north 2"], [3, "evening, reworded", "north 2"]);
-  const south = [
-    [1, "morning", "south 1"],
-    [2, "evening", "south 2"],
-  ] as const;
-  expect(revisionBefore([north, site(...south)])?.number).toBe(1);
-  expect(revisionBefore([north, site(...south, [4, "evening, reworded", "south 3"])])?.number).toBe(2);
 });

@@ -12,7 +12,7 @@ export { observeSite } from "./observe-site.ts";
 export type { SitePlan, TargetSite } from "./observe-site.ts";
 export { requireOwn } from "./own-cluster.ts";
 export { requireResponse } from "./require-response.ts";
-export { readRevisions, recordRevision, revisionBefore, sourceOf } from "./revisions.ts";
+export { readRevisions, recordRevision, revisionBefore, sourceFor } from "./revisions.ts";
 export { RolloutError } from "./rollout-report.ts";
 export type { RolloutProgress } from "./rollout-report.ts";
 export { RolloutConflict } from "./rollout-lock.ts";

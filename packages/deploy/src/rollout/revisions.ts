@@ -34,9 +34,13 @@ export function digestOf(manifests: readonly Manifest[]): string {
   return sha256(JSON.stringify(withoutSecrets(manifests)));
 }
 
-/** Returns the `source` of the revisions that deploy this fleet file. */
-export function sourceOf(parsed: ParsedFleet): string {
-  return sha256(revisionSource(parsed));
+/**
+ * Returns the `source` for a revision that deploys this fleet file. Revisions written by commit 3a9455eb have the digest of the parsed fleet instead. If one of `kept`
+ * has that digest for this file, it is carried forward, so that `revisionBefore` doesn't take an upgrade for a change of the file.
+ */
+export function sourceFor(parsed: ParsedFleet, kept: readonly Pick<Revision, "source">[]): string {
+  const released = sha256(JSON.stringify(parsed.fleet));
+  return kept.some(({ source }) => source === released) ? released : sha256(revisionSource(parsed));
 }
 
 function sha256(text: string): string {
@@ -57,16 +61,12 @@ export async function readRevisions(
 
 /**
  * Returns the revision that `holdfast rollback` restores: the newest one with a different fleet file. Newer revisions with the current file only reverted
- * manual changes or updated a site that had been unreachable. A revision that repeats its site's manifests is ignored, even with a new `source`: the
- * file was only reworded, or another version computed the digest. `bySite` has each site's revisions, newest first.
+ * manual changes or updated a site that had been unreachable.
  */
-export function revisionBefore(bySite: readonly (readonly Revision[])[]): Revision | undefined {
-  const fileOf = ({ source, number }: Revision): string => source ?? String(number);
-  const newestFirst = (a: Revision, b: Revision): number => b.number - a.number;
-  const changes = bySite.flatMap((kept) => kept.filter(({ digest }, index) => digest !== kept[index + 1]?.digest));
-  const [current] = changes.sort(newestFirst);
-  const all = bySite.flat().sort(newestFirst);
-  return current && all.find((each) => each.number < current.number && fileOf(each) !== fileOf(current));
+export function revisionBefore(revisions: readonly Revision[]): Revision | undefined {
+  const sourceOf = ({ source, number }: Revision): string => source ?? String(number);
+  const [newest, ...others] = revisions.toSorted((a, b) => b.number - a.number);
+  return newest && others.find((each) => sourceOf(each) !== sourceOf(newest));
 }
 
 export async function deleteRevisions(cluster: DeploymentTarget, signal?: AbortSignal): Promise<void> {

@@ -13,7 +13,7 @@ export interface Revision {
   readonly version: string;
   /** Digest of the manifests. */
   readonly digest: string;
-  /** SHA-256 of `revisionSource`. Equal for all revisions of the same file. Absent for a lab's first revision. */
+  /** Digest of the fleet file: see `revisionSource`. Equal for all revisions of the same file. Absent for a lab's first revision. */
   readonly source?: string;
   /** For example `rollback to revision 3`. */
   readonly note?: string;

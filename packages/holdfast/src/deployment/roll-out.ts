@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option } from "commander";
 import type { Command } from "commander";
-import { applyFleet, isUpToDate, sourceOf } from "@holdfast/deploy/rollout";
+import { applyFleet, isUpToDate, sourceFor } from "@holdfast/deploy/rollout";
 import type { SiteResult } from "@holdfast/deploy/rollout";
 import { formatDuration, parseDurationMs } from "@holdfast/fleet";
 import { HoldfastError } from "@holdfast/fleet/base";
@@ -61,7 +61,7 @@ interface RollOut {
 
 /** Shows the plan, asks for confirmation, applies it site by site, and prints the results. Returns true if every site is up to date and healthy. */
 export async function rollOut(
-  { found, observed, options, note, source = sourceOf(found), prepare }: RollOut,
+  { found, observed, options, note, source, prepare }: RollOut,
   terminal: Terminal,
 ): Promise<boolean> {
   const { format, yes = false, soak, timeout, wait } = options;
@@ -83,7 +83,12 @@ export async function rollOut(
       signal,
       by: commandOwner(),
       ...(note !== undefined && { note }),
-      source,
+      source:
+        source ??
+        sourceFor(
+          found,
+          observed.plans.flatMap(({ revisions }) => revisions),
+        ),
       ...(observed.migrations && { migrations: observed.migrations }),
       newestElsewhere,
       soakMs: soak,

@@ -47,7 +47,7 @@ async function earlierSites(
   const kept = await Promise.all(sites.map(async (site) => ({ site, revisions: await readRevisions(site.cluster) })));
   const known = kept.flatMap(({ revisions }) => revisions);
   const all = [...new Set(known.map((revision) => revision.number))].sort((a, b) => b - a);
-  const number = wanted ?? revisionBefore(kept.map(({ revisions }) => revisions))?.number;
+  const number = wanted ?? revisionBefore(known)?.number;
   if (number === undefined || !all.includes(number)) {
     const message = number === undefined ? "there is no earlier revision" : `there is no revision ${number}`;
     const hint =
