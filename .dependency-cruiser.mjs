@@ -68,8 +68,8 @@ const rooms = {
 const tests = "\\.(test|conformance)\\.ts$|/testing/";
 const rule = (name, from, to) => ({ name, severity: "error", from, to });
 
-const roomRules = Object.entries(rooms).flatMap(([folder, map]) =>
-  Object.entries(map).map(([room, allowed]) =>
+const roomRules = Object.entries(rooms).flatMap(([folder, map]) => [
+  ...Object.entries(map).map(([room, allowed]) =>
     rule(
       `${folder}/src/${room} imports only the index.ts or contract.ts of the rooms that its line in the map names`,
       { path: `^${folder}/src/${room}/`, pathNot: tests },
@@ -81,7 +81,19 @@ const roomRules = Object.entries(rooms).flatMap(([folder, map]) =>
       },
     ),
   ),
-);
+  rule(
+    `every folder of ${folder}/src has a line in the map`,
+    { path: `^${folder}/src/[^/]+/`, pathNot: [tests, `^${folder}/src/(${Object.keys(map).join("|")})/`] },
+    {},
+  ),
+]);
+
+const effects = [
+  "fleet/src/system",
+  "kubernetes/src/client",
+  "controller/src/(adapters|probes|dns/server)",
+  "deploy/src/(images|packages|secrets|rollout(?!/decisions/))",
+];
 
 const { packages } = JSON.parse(readFileSync(new URL("package-lock.json", import.meta.url), "utf8"));
 const workspaces = Object.keys(packages).filter((folder) => folder !== "" && !folder.includes("node_modules/"));
@@ -111,6 +123,14 @@ export default {
       "only the command line and tests import packages/export or rehearsal",
       { path: "^(packages/(?!holdfast/)[^/]+|examples|rehearsal)/", pathNot: tests },
       { path: "^(packages/export|rehearsal)/", pathNot: "^$1/" },
+    ),
+    rule(
+      "only the command line, the lab and the controller's entry point import another package's effects",
+      {
+        path: anyWorkspace,
+        pathNot: [tests, "^(packages/holdfast/|rehearsal/lab/|packages/controller/src/main\\.ts$)"],
+      },
+      { path: effects.map((path) => `^packages/${path}/`), pathNot: "^$1/" },
     ),
     ...dependencyRules,
     ...roomRules,
