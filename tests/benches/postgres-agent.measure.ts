@@ -1,5 +1,5 @@
 /**
- * Measures the agent's role changes and resource usage. Run `npx tsx tests/end-to-end/postgres-agent.measure.ts [RUNS]` after
+ * Measures the agent's role changes and resource usage. Run `npx tsx tests/benches/postgres-agent.measure.ts [RUNS]` after
  * `npm run build`. Prints the median and the worst value of each metric, in milliseconds unless noted.
  */
 import { readFileSync } from "node:fs";
