@@ -9,7 +9,7 @@ import { confirm } from "../terminal/confirm.ts";
 import { interruptible } from "../terminal/interruptible.ts";
 import { formatPlan, planReport } from "./plan-report.ts";
 import type { FleetPlaces } from "../fleet/site-clusters.ts";
-import { addTargetOptions, newestRevisionElsewhere } from "./target-sites.ts";
+import { addTargetOptions, revisionsElsewhere } from "./target-sites.ts";
 import type { ObservedFleet, TargetOptions } from "./target-sites.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { commandOwner } from "../options/user-name.ts";
@@ -76,21 +76,17 @@ export async function rollOut(
     terminal.exitWith(1);
     return false;
   }
-  const newestElsewhere = await newestRevisionElsewhere(found, options.site);
+  const elsewhere = await revisionsElsewhere(found, options.site);
+  const kept = [...elsewhere, ...observed.plans.flatMap(({ revisions }) => revisions)];
   const results = await interruptible("interrupted before everything was applied", (signal) =>
     applyFleet(observed.plans, {
       clock: realClock,
       signal,
       by: commandOwner(),
       ...(note !== undefined && { note }),
-      source:
-        source ??
-        sourceFor(
-          found,
-          observed.plans.flatMap(({ revisions }) => revisions),
-        ),
+      source: source ?? sourceFor(found, kept),
       ...(observed.migrations && { migrations: observed.migrations }),
-      newestElsewhere,
+      newestElsewhere: Math.max(0, ...elsewhere.map(({ number }) => number)),
       soakMs: soak,
       timeoutMs: timeout,
       wait,

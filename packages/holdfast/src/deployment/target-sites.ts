@@ -15,6 +15,7 @@ import type { WrittenSecret } from "@holdfast/deploy/secrets";
 import { cronJobStores, suggest } from "@holdfast/fleet";
 import type { Fleet } from "@holdfast/fleet";
 import { HoldfastError } from "@holdfast/fleet/base";
+import type { Revision } from "@holdfast/fleet/stored-formats";
 import { ClusterError } from "@holdfast/kubernetes";
 import type { Manifest } from "@holdfast/kubernetes";
 import { withOneController } from "@holdfast/lab";
@@ -119,18 +120,20 @@ function requireStores(named: readonly string[], known: readonly string[]): void
   throw new HoldfastError([{ code: "store-unknown", message, ...(hint !== undefined && { hint }) }]);
 }
 
-/** Returns the highest revision number at the sites that `--site` excludes; 0 if there are none. Sites that don't respond are ignored. */
-export async function newestRevisionElsewhere({ places }: FleetPlaces, names: readonly string[]): Promise<number> {
+/** Returns the revisions at the sites that `--site` excludes. Sites that don't respond are ignored. */
+export async function revisionsElsewhere(
+  { places }: FleetPlaces,
+  names: readonly string[],
+): Promise<readonly Revision[]> {
   const others = names.length === 0 ? [] : places.filter(({ name }) => !names.includes(name));
-  const numbers = others.map(async ({ connect }) => {
+  const kept = others.map(async ({ connect }) => {
     try {
-      const [newest] = await readRevisions(await connect(), AbortSignal.timeout(ANSWER_MS));
-      return newest?.number ?? 0;
+      return await readRevisions(await connect(), AbortSignal.timeout(ANSWER_MS));
     } catch {
-      return 0;
+      return [];
     }
   });
-  return Math.max(0, ...(await Promise.all(numbers)));
+  return (await Promise.all(kept)).flat();
 }
 
 export interface ObservedFleet {
