@@ -9,7 +9,7 @@ describe("the registry of render families", () => {
         .filter((entry) => entry.isDirectory())
         .map((entry) => entry.name);
     const folders = [...subfolders("."), ...subfolders("azure-stack-hub")].filter(
-      (name) => !["azure-stack-hub", "formats", "secret-storage", "testing"].includes(name),
+      (name) => !["azure-stack-hub", "syntax", "secret-storage", "testing"].includes(name),
     );
     const registered = renderFamilies.map(({ id }) => (id === "databases" ? "operators" : id));
     expect(folders.toSorted()).toEqual(registered.toSorted());

@@ -11,7 +11,7 @@ import type { Fleet, Member, SiteName } from "@holdfast/fleet";
 import { isHubSite } from "@holdfast/fleet/azure-stack-hub";
 import type { Manifest } from "@holdfast/fleet/cluster-objects";
 import { vaultOf } from "../azure-stack-hub/arm/index.ts";
-import { toYaml } from "../formats/index.ts";
+import { toYaml } from "../syntax/index.ts";
 import type { RenderFamily, RenderedFile, RenderedGroup } from "../rendered-file.ts";
 import { activeDirectoryScript } from "./directory/active-directory-script.ts";
 import { graphScript } from "./directory/graph-script.ts";

@@ -1,7 +1,7 @@
 import type { Fleet, Group } from "@holdfast/fleet";
 import { isHubSite } from "@holdfast/fleet/azure-stack-hub";
 import { REGISTER_NAMESPACE } from "@holdfast/fleet/cluster-objects";
-import { markdownText } from "../formats/index.ts";
+import { markdownText } from "../syntax/index.ts";
 import { isFleetVault, publicVault, vaultOf } from "../azure-stack-hub/arm/index.ts";
 import { personas } from "./personas.ts";
 import type { PlannedValue, Provider } from "../secret-storage/index.ts";

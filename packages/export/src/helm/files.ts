@@ -2,7 +2,7 @@ import { prometheusGroups, prometheusValues } from "@holdfast/deploy/add-ons";
 import { indexFleet, siteContext } from "@holdfast/deploy/manifests";
 import { membersOf } from "@holdfast/fleet";
 import type { Fleet, SiteName } from "@holdfast/fleet";
-import { toYaml } from "../formats/index.ts";
+import { toYaml } from "../syntax/index.ts";
 import type { RenderFamily, RenderedFile, RenderedGroup } from "../rendered-file.ts";
 import { applicationChart } from "./application/chart.ts";
 import { siteValues } from "./application/values.ts";

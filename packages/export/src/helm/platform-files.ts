@@ -2,7 +2,7 @@ import { addonCharts, installedAt } from "@holdfast/deploy/add-ons";
 import type { ChartPin, PlatformChart } from "@holdfast/deploy/add-ons";
 import { membersOf } from "@holdfast/fleet";
 import type { Fleet, Member } from "@holdfast/fleet";
-import { toYaml } from "../formats/index.ts";
+import { toYaml } from "../syntax/index.ts";
 import type { RenderedFile } from "../rendered-file.ts";
 
 /** Renders the values of a cluster's add-on charts. Paths are relative to the site's folder. */

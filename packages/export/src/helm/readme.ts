@@ -2,7 +2,7 @@ import { chartsAt } from "@holdfast/deploy/add-ons";
 import { membersOf } from "@holdfast/fleet";
 import type { Fleet } from "@holdfast/fleet";
 import { rebootTimes } from "@holdfast/fleet/azure-stack-hub";
-import { shellQuote } from "../formats/index.ts";
+import { shellQuote } from "../syntax/index.ts";
 
 /** Explains how to use the folder. */
 export function describeHelm(fleet: Fleet): string {

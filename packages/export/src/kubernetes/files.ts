@@ -5,7 +5,7 @@ import { stemOf } from "@holdfast/fleet/cluster-objects";
 import type { Manifest } from "@holdfast/fleet/cluster-objects";
 import { describeSecrets } from "./secrets-page.ts";
 import type { RenderFamily, RenderedFile, RenderedGroup } from "../rendered-file.ts";
-import { toYaml } from "../formats/index.ts";
+import { toYaml } from "../syntax/index.ts";
 
 const HEADER = "# Rendered by holdfast. Don't edit this file: change the fleet file and render it again.\n";
 

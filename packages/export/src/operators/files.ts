@@ -3,7 +3,7 @@ import type { SiteContext } from "@holdfast/deploy/manifests";
 import { membersOf } from "@holdfast/fleet";
 import type { Fleet, SiteName, Store } from "@holdfast/fleet";
 import type { Manifest } from "@holdfast/fleet/cluster-objects";
-import { toYaml } from "../formats/index.ts";
+import { toYaml } from "../syntax/index.ts";
 import type { RenderFamily, RenderedFile, RenderedGroup } from "../rendered-file.ts";
 import { backupOf, backupStores, targetOf } from "./backup-stores.ts";
 import { backupName, cloudnativePgManifests } from "./cloudnative-pg.ts";

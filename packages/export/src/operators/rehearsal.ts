@@ -3,7 +3,7 @@ import type { SiteContext } from "@holdfast/deploy/manifests";
 import type { MongodbStore, PostgresqlStore, SiteName } from "@holdfast/fleet";
 import type { Manifest } from "@holdfast/fleet/cluster-objects";
 import { databaseImages } from "../helm/index.ts";
-import { shellScript, toYaml } from "../formats/index.ts";
+import { shellScript, toYaml } from "../syntax/index.ts";
 import type { BackupStore } from "./backup-stores.ts";
 import { objectStore } from "./cloudnative-pg.ts";
 import { imageAt } from "./images.ts";

@@ -1,5 +1,5 @@
 import type { Fleet } from "@holdfast/fleet";
-import { toYaml } from "../formats/index.ts";
+import { toYaml } from "../syntax/index.ts";
 import type { RenderedFile } from "../rendered-file.ts";
 import type { Agent } from "./agents.ts";
 import { stagesOf } from "./plan.ts";

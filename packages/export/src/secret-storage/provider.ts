@@ -1,5 +1,5 @@
 import type { Fleet } from "@holdfast/fleet";
-import { shellScript } from "../formats/index.ts";
+import { shellScript } from "../syntax/index.ts";
 import { keyVaultName, variableName, vaultPath } from "./secret-plan.ts";
 import type { StoredValue } from "./secret-plan.ts";
 import hashicorpVaultShell from "./hashicorp-vault.sh" with { type: "text" };

@@ -1,5 +1,5 @@
 import type { Group } from "@holdfast/fleet";
-import { shellScript } from "../../formats/index.ts";
+import { shellScript } from "../../syntax/index.ts";
 import createGroups from "./create-groups.sh" with { type: "text" };
 
 /** Renders the script that creates the groups in Azure AD. It uses Microsoft Graph, because Resource Manager can't create groups. */

@@ -5,8 +5,8 @@
 set -euo pipefail
 values() { :; }
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 need openssl
 # shellcheck source=../../secret-storage/key-vault.sh
 source provider.sh

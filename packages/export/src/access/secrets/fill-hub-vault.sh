@@ -7,8 +7,8 @@ set -euo pipefail
 HUB_VAULT=''
 secrets() { :; }
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 need az
 # shellcheck source=../../secret-storage/key-vault.sh
 source provider.sh

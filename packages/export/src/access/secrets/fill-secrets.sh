@@ -6,8 +6,8 @@
 set -euo pipefail
 secrets() { :; }
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 # shellcheck source=../../secret-storage/key-vault.sh
 source provider.sh
 

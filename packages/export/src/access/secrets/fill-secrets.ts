@@ -1,7 +1,7 @@
 import type { RequiredSecret, SecretKey } from "@holdfast/deploy/manifests";
 import type { SiteName } from "@holdfast/fleet";
-import { shellScript } from "../../formats/index.ts";
-import type { ShellCall } from "../../formats/index.ts";
+import { shellScript } from "../../syntax/index.ts";
+import type { ShellCall } from "../../syntax/index.ts";
 import type { Provider } from "../../secret-storage/index.ts";
 import { loginOf, storedIn } from "../../secret-storage/index.ts";
 import fillPlatformSecrets from "./fill-platform-secrets.sh" with { type: "text" };

@@ -8,8 +8,8 @@ TOKEN_NAME=''
 SERVER=''
 REFERENCE=''
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 need kubectl
 # shellcheck source=../../secret-storage/key-vault.sh
 source provider.sh

@@ -4,8 +4,8 @@
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 # shellcheck source=../../secret-storage/key-vault.sh
 source provider.sh
 

@@ -1,7 +1,7 @@
 import type { RequiredSecret, SecretKey } from "@holdfast/deploy/manifests";
 import type { Fleet, SiteName } from "@holdfast/fleet";
 import { prettyJson } from "@holdfast/fleet/base";
-import { shellScript, toYaml } from "../../formats/index.ts";
+import { shellScript, toYaml } from "../../syntax/index.ts";
 import type { RenderedFile } from "../../rendered-file.ts";
 import { loginOf, storedIn, vaultPath } from "../../secret-storage/index.ts";
 import type { StoredValue } from "../../secret-storage/index.ts";

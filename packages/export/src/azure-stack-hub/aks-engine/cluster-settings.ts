@@ -1,7 +1,7 @@
 import type { Fleet } from "@holdfast/fleet";
 import { engineReleaseOf, hubEndpoints, vmSizeOf } from "@holdfast/fleet/azure-stack-hub";
 import type { HubSite } from "@holdfast/fleet/azure-stack-hub";
-import { shellQuote } from "../../formats/index.ts";
+import { shellQuote } from "../../syntax/index.ts";
 import { apiServerOf, hasOwnNetwork, sshHostOf, subscriptionId, virtualNetworkOf } from "./site-facts.ts";
 
 type Setting = string | number | readonly (string | number)[];

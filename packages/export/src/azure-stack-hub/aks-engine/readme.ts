@@ -1,6 +1,6 @@
 import type { Fleet } from "@holdfast/fleet";
 import type { HubSite } from "@holdfast/fleet/azure-stack-hub";
-import { markdownText } from "../../formats/index.ts";
+import { markdownText } from "../../syntax/index.ts";
 import { PLACEHOLDERS, subscriptionId } from "./site-facts.ts";
 
 /** docs/topics/azure-stack.md: 12 to 15 minutes per VM. */

@@ -1,7 +1,7 @@
 import type { Fleet } from "@holdfast/fleet";
 import { providerOf } from "../../secret-storage/index.ts";
 import type { StoredValue } from "../../secret-storage/index.ts";
-import { shellQuote } from "../../formats/index.ts";
+import { shellQuote } from "../../syntax/index.ts";
 import { azureTemplates } from "./azure-templates.ts";
 import { deployCommand } from "./deploy-command.ts";
 import { applicationInsights } from "./log-analytics.ts";

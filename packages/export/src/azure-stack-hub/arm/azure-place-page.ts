@@ -1,5 +1,5 @@
 import { gatewayAddress, providerOf } from "../../secret-storage/index.ts";
-import { shellQuote } from "../../formats/index.ts";
+import { shellQuote } from "../../syntax/index.ts";
 import { gatewayTemplates } from "./azure-gateway.ts";
 import type { AzurePlace } from "./azure-place.ts";
 import { IPSEC_POLICY } from "./connections.ts";

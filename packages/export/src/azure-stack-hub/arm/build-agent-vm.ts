@@ -10,7 +10,7 @@ import { parameter } from "./template.ts";
 import type { Parameter, Template } from "./template.ts";
 import { vaultOf } from "./vault.ts";
 import { machineTemplate } from "./virtual-machine.ts";
-import { shellScript } from "../../formats/index.ts";
+import { shellScript } from "../../syntax/index.ts";
 import buildAgent from "./scripts/build-agent-vm.sh" with { type: "text" };
 import azurePipelines from "./scripts/register-azure-pipelines.sh" with { type: "text" };
 import githubActions from "./scripts/register-github-actions.sh" with { type: "text" };

@@ -1,4 +1,4 @@
-import { shellQuote } from "../../formats/index.ts";
+import { shellQuote } from "../../syntax/index.ts";
 import type { NamedTemplate } from "./site-templates.ts";
 import { SUBSCRIPTION_ID } from "./vault.ts";
 

@@ -4,7 +4,7 @@ import { denyAllOther } from "./security-rules.ts";
 import { parameter } from "./template.ts";
 import type { Parameter, Template } from "./template.ts";
 import { machineTemplate } from "./virtual-machine.ts";
-import { shellScript } from "../../formats/index.ts";
+import { shellScript } from "../../syntax/index.ts";
 import helper from "./scripts/helper-vm.sh" with { type: "text" };
 
 export const toolsParameters: Readonly<Record<string, Parameter>> = {

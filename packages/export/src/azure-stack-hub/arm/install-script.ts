@@ -1,5 +1,5 @@
 import { hubEndpoints } from "@holdfast/fleet/azure-stack-hub";
-import { shellScript } from "../../formats/index.ts";
+import { shellScript } from "../../syntax/index.ts";
 import type { HubPlace } from "./hub-place.ts";
 import tools from "./scripts/install-tools.sh" with { type: "text" };
 import proxyShell from "./scripts/proxy.sh" with { type: "text" };

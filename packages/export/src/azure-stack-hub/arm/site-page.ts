@@ -1,6 +1,6 @@
 import { hubEndpoints } from "@holdfast/fleet/azure-stack-hub";
 import { providerOf, tunnelKey } from "../../secret-storage/index.ts";
-import { markdownText, shellQuote } from "../../formats/index.ts";
+import { markdownText, shellQuote } from "../../syntax/index.ts";
 import { assignmentsAt } from "./access.ts";
 import { AGENT_SECRET } from "./build-agent-vm.ts";
 import { azurePlaces } from "./azure-place.ts";

@@ -1,7 +1,7 @@
 import { indexFleet, siteContext } from "@holdfast/deploy/manifests";
 import type { Fleet } from "@holdfast/fleet";
 import { prettyJson } from "@holdfast/fleet/base";
-import { toYaml } from "../../formats/index.ts";
+import { toYaml } from "../../syntax/index.ts";
 import type { RenderedFile } from "../../rendered-file.ts";
 import { valuesSchema } from "./schema.ts";
 import { applicationTemplates } from "./templates.ts";

@@ -1,4 +1,4 @@
-import { toYaml } from "../../formats/index.ts";
+import { toYaml } from "../../syntax/index.ts";
 
 /**
  * Text of a chart's template: YAML with placeholders for Helm. A placeholder is a string with control characters, which a fleet file can't contain.

@@ -4,7 +4,7 @@
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
 
-source ../../formats/prelude.sh
+source ../../syntax/prelude.sh
 need curl jq
 source given.sh
 given SYSTEM_ACCESSTOKEN SYSTEM_COLLECTIONURI SYSTEM_TEAMPROJECTID SYSTEM_DEFINITIONID BUILD_BUILDID

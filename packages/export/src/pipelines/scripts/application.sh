@@ -9,8 +9,8 @@ SITE=''
 FILL_SECRETS=''
 PUBLISH_LOGIN=''
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 source apply-command.sh
 

@@ -7,7 +7,7 @@ REQUIRED=()
 RESOURCE_GROUP=''
 find_roles() { :; }
 
-source ../../formats/prelude.sh
+source ../../syntax/prelude.sh
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 need az
 source given.sh

@@ -4,7 +4,7 @@
 # Rendered by holdfast. Don't edit this file: change the fleet file and render it again.
 set -euo pipefail
 
-source ../../formats/prelude.sh
+source ../../syntax/prelude.sh
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 fleet="${HOLDFAST_FLEET_FILE:-holdfast.yaml}"
 results="${RESULTS:-results}"

@@ -4,7 +4,7 @@ import type { Fleet, Member, Store } from "@holdfast/fleet";
 import { isHubSite } from "@holdfast/fleet/azure-stack-hub";
 import { platformSecrets } from "../../access/index.ts";
 import { providerOf } from "../../secret-storage/index.ts";
-import { shellScript } from "../../formats/index.ts";
+import { shellScript } from "../../syntax/index.ts";
 import { operatedStoresAt } from "../../operators/index.ts";
 import { agentFor } from "../agents.ts";
 import { operatedStores } from "./database-stages.ts";

@@ -10,8 +10,8 @@ SITE=''
 PUT=''
 REFERENCE=''
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 key_file() { # key_file VARIABLE NAME: writes a key to a memory-backed file
   [ -z "${!1:-}" ] || { printf '%s\n' "${!1}" > "$work/$1"; export "$2=$work/$1"; }

@@ -7,8 +7,8 @@ set -euo pipefail
 SITE=''
 REQUIRED=()
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 for name in "${REQUIRED[@]}"; do
   [ -n "${!name:-}" ] || refuse "set $name to the public address of that site's gateway"

@@ -2,7 +2,7 @@ import type { Fleet, Member } from "@holdfast/fleet";
 import { MANAGED_BY, MANAGED_BY_LABEL } from "@holdfast/fleet/cluster-objects";
 import { operatedStoresAt } from "../../operators/index.ts";
 import type { OperatedStore } from "../../operators/index.ts";
-import { shellScript } from "../../formats/index.ts";
+import { shellScript } from "../../syntax/index.ts";
 import { deployOrder } from "./deploy-order.ts";
 import { siteValues } from "./site-values.ts";
 import databases from "./databases.sh" with { type: "text" };

@@ -26,8 +26,8 @@ POD_SELECTORS=()
 POD_COUNTS=()
 check_secrets() { :; }
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 need kubectl diff
 case "${1:-}" in

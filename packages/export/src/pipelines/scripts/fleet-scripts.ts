@@ -1,7 +1,7 @@
 import type { Fleet } from "@holdfast/fleet";
 import { azureTemplates, deployCommand } from "../../azure-stack-hub/arm/index.ts";
 import type { NamedTemplate } from "../../azure-stack-hub/arm/index.ts";
-import { shellScript } from "../../formats/index.ts";
+import { shellScript } from "../../syntax/index.ts";
 import alone from "./alone.sh" with { type: "text" };
 import azure from "./azure.sh" with { type: "text" };
 import check from "./check.sh" with { type: "text" };

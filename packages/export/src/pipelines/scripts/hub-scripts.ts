@@ -11,7 +11,7 @@ import {
   vpnPeers,
 } from "../../azure-stack-hub/arm/index.ts";
 import type { HubPlace } from "../../azure-stack-hub/arm/index.ts";
-import { shellScript } from "../../formats/index.ts";
+import { shellScript } from "../../syntax/index.ts";
 import type { StoredValue } from "../../secret-storage/index.ts";
 import cluster from "./cluster.sh" with { type: "text" };
 import connections from "./connections.sh" with { type: "text" };

@@ -12,8 +12,8 @@ HAS_GATEWAY=''
 PUT=''
 REFERENCE=''
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 source given.sh
 given "${REQUIRED[@]}"

@@ -11,8 +11,8 @@ HAS_VAULT=''
 HAS_ADDONS=''
 FILL_SECRETS=''
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 need kubectl
 [ "$HAS_ADDONS" = no ] || need helm

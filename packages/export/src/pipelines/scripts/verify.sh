@@ -12,8 +12,8 @@ FILL_SECRETS=''
 URL=''
 probe_other_sites() { :; }
 
-source ../../formats/prelude.sh
-source ../../formats/work-folder.sh
+source ../../syntax/prelude.sh
+source ../../syntax/work-folder.sh
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 need "${TOOLS[@]}"
 source apply-command.sh

@@ -1,4 +1,4 @@
-import { markdownText } from "../../formats/index.ts";
+import { markdownText } from "../../syntax/index.ts";
 import { chapter, code, section, step, steps, table, text } from "../blocks.ts";
 import type { Block } from "../blocks.ts";
 import { nodesOf, runCommand, shown, upgradeTime } from "../facts.ts";

@@ -1,6 +1,6 @@
 import { membersOf } from "@holdfast/fleet";
 import type { Fleet } from "@holdfast/fleet";
-import { markdownText } from "../../formats/index.ts";
+import { markdownText } from "../../syntax/index.ts";
 import { chapter, list, table, text } from "../blocks.ts";
 import type { Block } from "../blocks.ts";
 import { UPGRADE_MINUTES, joined, shown, upgradeTime, verdictMs } from "../facts.ts";
