@@ -222,3 +222,19 @@ describe("certificates by DNS-01 for a host whose zone the sites serve (R12)", (
     expect(await resolver.resolveAny(challenge)).toEqual([{ type: "CNAME", value: alias }]);
   });
 });
+
+it("finds a port that is free for both transports, where many are taken for UDP only", async () => {
+  const address = "127.0.0.1";
+  const taken = Array.from({ length: 500 }, () => createSocket("udp4").bind(0, address));
+  await Promise.all(taken.map((socket) => once(socket, "listening")));
+  const ports = taken.map((socket) => socket.address().port);
+  try {
+    for (let count = 0; count < 500; count += 1) {
+      const server = await serveDns({ address, port: 0, random: { next: () => 0 } });
+      await server.close();
+      expect(ports).not.toContain(server.port);
+    }
+  } finally {
+    for (const socket of taken) socket.close();
+  }
+});

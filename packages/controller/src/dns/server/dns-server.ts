@@ -24,8 +24,22 @@ export interface DnsServer extends NameServer {
   close(): Promise<void>;
 }
 
+const PORT_ATTEMPTS = 10;
+
 /** Serves one zone over UDP and TCP. If either socket can't be bound, closes both and rejects. */
 export async function serveDns(options: DnsServerOptions): Promise<DnsServer> {
+  // For port 0, the system selects one that is free for TCP. It may still be taken for UDP.
+  for (let attempt = 1; options.port === 0 && attempt < PORT_ATTEMPTS; attempt += 1) {
+    try {
+      return await serveAtPort(options);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
+    }
+  }
+  return serveAtPort(options);
+}
+
+async function serveAtPort(options: DnsServerOptions): Promise<DnsServer> {
   const { address, port, random, onError = () => undefined } = options;
   const counter = new AnswerCounter();
   let table = emptyTable;
