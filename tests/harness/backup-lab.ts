@@ -70,22 +70,26 @@ export class BackupLab {
     for (const site of SITES)
       await until(`the backup pod of ${site} reports`, async () => ((await this.#backupStatus(site)).at ?? "") > began);
     const [to = ""] = (await this.run("restore", "--replace-lost")).split(":");
-    await until("the store has a primary", async () => {
-      if ((await this.#lab.status()).stores[0]?.phase === "serving") return true;
-      // Refused until the site's server has the restored data.
-      return await this.run("failover", "--to", to, "--accept-data-loss", "--beyond-rpo").then(Boolean, () => false);
+    await until("the store accepts writes", async () => {
+      // The lease of the lost database may still count as serving, and expire later. The failover is refused until the server has the restored data.
+      if ((await this.#lab.status()).stores[0]?.phase !== "serving")
+        await this.run("failover", "--to", to, "--accept-data-loss", "--beyond-rpo").catch(() => undefined);
+      return await this.#isWritable();
     });
-    await this.untilWritable();
   }
 
   async untilWritable(): Promise<void> {
-    await until("the store accepts writes", () => this.query("select txid_current()").then(Boolean, () => false));
+    await until("the store accepts writes", () => this.#isWritable());
   }
 
   /** Waits until the standby has copied the restored data. Right after a restore, the register may still list it as in sync. */
   async untilReplicated(): Promise<void> {
     await this.query("create temporary table waits_for_standbys ()");
     await this.#lab.untilWhole(PATIENCE_MS);
+  }
+
+  #isWritable(): Promise<boolean> {
+    return this.query("select txid_current()").then(Boolean, () => false);
   }
 
   async #backupStatus(site: string): Promise<Partial<BackupStatus>> {
