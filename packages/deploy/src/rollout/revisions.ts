@@ -35,8 +35,8 @@ export function digestOf(manifests: readonly Manifest[]): string {
 }
 
 /**
- * Returns the `source` for a revision that deploys this fleet file. Revisions written by commit 3a9455eb have the digest of the parsed fleet instead. If one of `kept`
- * has that digest for this file, it is carried forward, so that `revisionBefore` doesn't take an upgrade for a change of the file.
+ * Returns the `source` for a revision that deploys this fleet file. Commit 3a9455eb recorded the digest of the parsed fleet instead. If one of `kept`
+ * has that digest for this file, it is carried forward, so that `revisionBefore` doesn't count an upgrade as a change of the file.
  */
 export function sourceFor(parsed: ParsedFleet, kept: readonly Pick<Revision, "source">[]): string {
   const released = sha256(JSON.stringify(parsed.fleet));
@@ -88,18 +88,17 @@ function parse(object: KubernetesObject): StoredRevision {
 export async function recordRevision(
   cluster: DeploymentTarget,
   manifests: readonly Manifest[],
-  { number, at, by, note, source }: Omit<Revision, "digest" | "version">,
+  revision: Omit<Revision, "digest" | "version">,
   signal: AbortSignal,
 ): Promise<boolean> {
   const packed = gzipSync(JSON.stringify(withoutSecrets(manifests)));
   if (packed.length > LARGEST_BYTES) return false;
-  const optional = { ...(note !== undefined && { note }), ...(source !== undefined && { source }) };
-  const stored: Revision = { number, at, by, ...optional, version, digest: digestOf(manifests) };
+  const stored: Revision = { ...revision, version, digest: digestOf(manifests) };
   // Don't use the fleet's labels, or a rollout would delete the object.
   const labels = { "app.kubernetes.io/managed-by": "holdfast-rollout" };
   const data = { "revision.json": JSON.stringify(stored) };
   const binaryData = { "manifests.json.gz": packed.toString("base64") };
-  const name = await slotFor(cluster, number, signal);
+  const name = await slotFor(cluster, revision.number, signal);
   await cluster.apply(
     {
       apiVersion: "v1",
