@@ -12,7 +12,7 @@ const NAME_COLUMNS = 40;
  * Measures the effect of each fault on writes: `npm run bench -- failover [--engine documentdb] [--rate N] [--port N] [TRIALS] [FAULT ...]`. A client sends N ratings a second (default: 50), each unique, and
  * repeats what was not confirmed. Printed for each fault: the longest time between two confirmed writes (median and worst of the trials; without a fault
  * it is some 25 ms), and how many confirmed writes were lost or duplicated.
- * With `documentdb`, MongoDB clients at both sites send inserts, `$inc` and transactions instead. Exits with 1 if a write was lost or duplicated.
+ * The engine `documentdb` uses MongoDB clients at both sites, which send inserts, `$inc` and transactions. Exits with 1 if a write was lost or duplicated.
  */
 export async function run(arguments_: readonly string[]): Promise<void> {
   const options = {
